@@ -141,7 +141,7 @@ final class AppAccess {
     List<String> wildcardWarnings(String newName) {
         List<String> warnings = new ArrayList<>();
         roles.forEach((role, permissions) -> permissions.stream()
-                .filter(permission -> permission.kind().hasProfiles()
+                .filter(permission -> permission.kind().namesConfigPaths()
                         && !isForConfiguration(permission)
                         && !range(newName).contains(permission.range()))
                 .filter(permission -> permission.range().contains(range(application))
@@ -191,7 +191,7 @@ final class AppAccess {
     }
 
     private boolean isForConfiguration(Permission permission) {
-        return permission.kind().hasProfiles()
+        return permission.kind().namesConfigPaths()
                 && !permission.range().isEmpty()
                 && range(application).contains(permission.range());
     }

@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Maps;
 import dev.parley.http.cli.config.files.JsonValues;
-import dev.parley.http.cli.config.files.PrefixSchemas;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -22,14 +22,13 @@ import java.util.TreeMap;
 record AppAttachments(
         String application, Map<String, JsonNode> schemas, Map<String, JsonNode> protections, AppAccess access) {
     private static final List<String> POLICY_FIELDS =
-            List.of("approvals", "approvers", "except", "staged", "min_duration");
+            List.of("approvals", "approvers", "except", "staged", "min_duration", "stages");
 
     /** Schemas come before protections, which would refuse them. */
     List<AppStep> copies(String newName) {
         List<AppStep> steps = new ArrayList<>();
         missingCopies(schemas, newName)
-                .forEach((prefix, schema) ->
-                        steps.add(AppStep.put("attach a schema to " + prefix, PrefixSchemas.url(prefix), schema)));
+                .forEach((prefix, schema) -> steps.add(AppStep.ofSchema(prefix, Optional.of(schema))));
         missingCopies(Maps.transformValues(protections, AppAttachments::policy), newName)
                 .forEach(
                         (prefix, policy) -> steps.add(AppStep.put("protect " + prefix, protectionUrl(prefix), policy)));
@@ -61,17 +60,17 @@ record AppAttachments(
         return copies;
     }
 
-    /** Other roles come last, because the user may need one of them for the earlier steps. */
+    /** Roles come last, because a protection may name them, and because the user may need one of them for the earlier steps. */
     List<AppStep> removals(boolean deletesUsers) {
-        List<AppStep> steps = new ArrayList<>(access.ownRoleRemovals(deletesUsers));
+        List<AppStep> steps = new ArrayList<>();
         protections.keySet().stream()
                 .filter(this::isOwn)
                 .forEach(prefix ->
                         steps.add(AppStep.delete("remove the protection of " + prefix, protectionUrl(prefix))));
         schemas.keySet().stream()
                 .filter(this::isOwn)
-                .forEach(prefix ->
-                        steps.add(AppStep.delete("remove the schema of " + prefix, PrefixSchemas.url(prefix))));
+                .forEach(prefix -> steps.add(AppStep.ofSchema(prefix, Optional.empty())));
+        steps.addAll(access.ownRoleRemovals(deletesUsers));
         steps.addAll(access.revocations());
         return steps;
     }

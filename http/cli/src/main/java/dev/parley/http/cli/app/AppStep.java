@@ -8,18 +8,20 @@ import java.util.Optional;
  * One request outside of the release with which an application is renamed or deleted.
  *
  * @param body what to put; empty for a deletion
+ * @param schemaPrefix present if the step changes a schema, to which protections and freezes apply
  */
-record AppStep(String description, String url, Optional<JsonNode> body) {
+record AppStep(String description, String url, Optional<JsonNode> body, Optional<String> schemaPrefix) {
     static AppStep put(String description, String url, JsonNode body) {
-        return new AppStep(description, url, Optional.of(body));
+        return new AppStep(description, url, Optional.of(body), Optional.empty());
     }
 
     static AppStep delete(String description, String url) {
-        return new AppStep(description, url, Optional.empty());
+        return new AppStep(description, url, Optional.empty(), Optional.empty());
     }
 
-    /** Protections and freezes apply to schemas, but not to users and roles. */
-    boolean isProtected() {
-        return url.startsWith(PrefixSchemas.url(""));
+    /** @param schema empty to remove the schema */
+    static AppStep ofSchema(String prefix, Optional<JsonNode> schema) {
+        String description = (schema.isPresent() ? "attach a schema to " : "remove the schema of ") + prefix;
+        return new AppStep(description, PrefixSchemas.url(prefix), schema, Optional.of(prefix));
     }
 }

@@ -1,8 +1,8 @@
 package dev.parley.http.cli.app;
 
+import dev.parley.http.cli.config.release.ChangePlan;
 import dev.parley.http.cli.config.release.HistoryCursor;
-import dev.parley.http.cli.config.release.ReleasePlan;
-import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.client.Endpoint;
 import java.util.List;
 import picocli.CommandLine.Command;
 
@@ -16,9 +16,7 @@ final class DeleteAppCommand extends WholeAppCommand {
     @Override
     public void run() {
         requireOrdinaryName(application);
-        NodeAnswer entries = readEntries(application);
-        ReleasePlan plan =
-                ReleasePlan.ofEntries(entries.revision(), List.of(application + "/"), deletions(entries.json()));
+        ChangePlan plan = plan("remove", Endpoint.JSON.createObjectNode().put("application", application));
         List<AppStep> removals = readAttachments().removals(true);
         if (plan.isEmpty()
                 && removals.isEmpty()
@@ -28,7 +26,7 @@ final class DeleteAppCommand extends WholeAppCommand {
         requireNoInstances("stop the instances first");
         warnOfHooks();
         if (check(plan, descriptions(removals))) {
-            publish(plan, "Delete the application " + application);
+            publishWith(plan, removals);
             cleanUp(plan, true);
         }
     }

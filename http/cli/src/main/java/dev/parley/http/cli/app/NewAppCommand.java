@@ -64,7 +64,10 @@ public final class NewAppCommand extends AccessCommands.Asking {
                         .println("the role " + other.name() + " no longer grants access to the resources of " + name);
             }
         }
-        putRole(role.name(), role.permissionTexts());
+        putRole(role.name(), role.permissionTexts())
+                .json()
+                .path("warnings")
+                .forEach(warning -> note("warning: " + warning.asText()));
         putUser(role.user(), List.of(role.name()), binding);
         claims.warnOfWildcards(terminal);
         if (out == null) {

@@ -1,18 +1,12 @@
 package dev.parley.http.cli.app;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.parley.coordination.secret.SealedText;
-import dev.parley.http.cli.config.files.LayerEdit;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.config.release.ChangePlan;
 import dev.parley.http.cli.config.release.HistoryCursor;
-import dev.parley.http.cli.config.release.ReleasePlan;
-import dev.parley.http.cli.config.release.ReleasePlan.Difference;
-import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
-import dev.parley.http.cli.shared.terminal.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -36,7 +30,7 @@ final class RenameAppCommand extends WholeAppCommand {
     public void run() {
         requireOrdinaryName(application);
         requireOrdinaryName(newName);
-        ReleasePlan plan = plan();
+        ChangePlan plan = plan();
         AppAttachments attachments = readAttachments();
         List<AppStep> steps = new ArrayList<>(attachments.copies(newName));
         if (!keepsOld) {
@@ -48,10 +42,10 @@ final class RenameAppCommand extends WholeAppCommand {
             return;
         }
         // The new name is protected and readable before it has entries. Roles may have changed during the question.
-        List<AppStep> copies = readAttachments().copies(newName);
+        List<AppStep> copies = unreviewed(readAttachments().copies(newName));
         take(copies);
         try {
-            publish(plan, (keepsOld ? "Copy " : "Rename ") + application + " to " + newName);
+            publishWith(plan, steps);
         } catch (CommandFailure failure) {
             throw copies.isEmpty()
                     ? failure
@@ -63,49 +57,26 @@ final class RenameAppCommand extends WholeAppCommand {
         }
     }
 
-    private ReleasePlan plan() {
-        NodeAnswer answer = readEntries(application);
-        JsonNode entries = answer.json();
-        boolean isTaken = !readEntries(newName).json().isEmpty();
-        List<Difference> differences = new ArrayList<>();
-        if (entries.isEmpty()) {
-            if (!isTaken || !wasMoved()) {
-                throw noSuchApplication();
-            }
-        } else if (isTaken) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    "the application " + newName
-                            + " already exists, so choose another name; only if it is a copy that you made with --keep, finish the rename with: parley app delete "
-                            + application);
-        } else if (!keepsOld) {
+    private ChangePlan plan() {
+        ObjectNode intent = Endpoint.JSON.createObjectNode().put("application", application);
+        ChangePlan plan;
+        try {
+            plan = plan("rename", intent.put("to", newName).put("keep", keepsOld));
+        } catch (CommandFailure failure) {
+            throw failure.type().equals("name-taken")
+                    ? failure.withAdvice(
+                            "Only if it is a copy that you made with --keep, finish the rename with: parley app delete "
+                                    + application)
+                    : failure;
+        }
+        if (plan.isEmpty() && (get("/v1/config?prefix=" + newName + "/").json().isEmpty() || !wasMoved())) {
+            throw noSuchApplication();
+        }
+        if (!plan.isEmpty() && !keepsOld) {
             requireNoInstances(
                     "add --keep and switch the instances to " + newName + " before you delete the old application");
-            differences.addAll(deletions(entries));
         }
-        differences.addAll(copies(entries));
-        return ReleasePlan.ofEntries(answer.revision(), List.of(application + "/", newName + "/"), differences);
-    }
-
-    private List<Difference> copies(JsonNode stored) {
-        Map<String, JsonNode> entries = new TreeMap<>();
-        stored.forEachEntry(entries::put);
-        List<String> ambiguities = LayerEdit.ambiguities(entries);
-        if (!ambiguities.isEmpty()) {
-            throw new CommandFailure(ExitCode.FAILED, String.join("\n  ", ambiguities));
-        }
-        List<Difference> copies = new ArrayList<>();
-        entries.forEach((path, value) -> copies.add(new Difference(
-                renamed(path),
-                ReleasePlan.ABSENT,
-                SealedText.layerOf(path)
-                        .map(layer -> resealed(value, layer, renamed(layer)))
-                        .orElse(value))));
-        return copies;
-    }
-
-    private String renamed(String path) {
-        return newName + path.substring(application.length());
+        return plan;
     }
 
     /** Whether an earlier run moved the entries. Otherwise a mistyped name would give the old roles the secrets of another application. */

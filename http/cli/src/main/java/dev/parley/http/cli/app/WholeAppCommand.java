@@ -2,11 +2,11 @@ package dev.parley.http.cli.app;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.config.files.PrefixSchemas;
+import dev.parley.http.cli.config.release.ChangePlan;
 import dev.parley.http.cli.config.release.PlannedCommand;
-import dev.parley.http.cli.config.release.ReleasePlan;
-import dev.parley.http.cli.config.release.ReleasePlan.Difference;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.output.Fields;
@@ -36,28 +36,6 @@ abstract class WholeAppCommand extends PlannedCommand {
             throw new CommandFailure(
                     ExitCode.USAGE, "the name " + name + " is reserved for the layers that all applications share");
         }
-    }
-
-    final NodeAnswer readEntries(String name) {
-        NodeAnswer entries = get("/v1/config?prefix=" + name + "/");
-        // A roll-out that only adds entries would not conflict with the release, and would bring the application back.
-        for (JsonNode rollout : get("/v1/config-rollouts").json().path("items")) {
-            if (List.of("running", "paused").contains(rollout.path("state").asText())
-                    && rollout.path("paths").valueStream().anyMatch(path -> path.asText()
-                            .startsWith(name + "/"))) {
-                throw new CommandFailure(
-                        ExitCode.FAILED,
-                        "roll-out " + rollout.path("id").asText() + " is changing " + name
-                                + "; wait for it to end, or abort it");
-            }
-        }
-        return entries;
-    }
-
-    static List<Difference> deletions(JsonNode entries) {
-        return entries.propertyStream()
-                .map(entry -> new Difference(entry.getKey(), entry.getValue(), ReleasePlan.ABSENT))
-                .toList();
     }
 
     final CommandFailure noSuchApplication() {
@@ -153,22 +131,42 @@ abstract class WholeAppCommand extends PlannedCommand {
         return steps.stream().map(AppStep::description).toList();
     }
 
+    /** A review can include schemas, so that one approval covers them. The other steps need permissions of their own. */
+    private boolean isReviewed(AppStep step) {
+        return change.isReview() && step.schemaPrefix().isPresent();
+    }
+
+    /** Publishes the plan, and in a review also those of the steps that change schemas. */
+    final void publishWith(ChangePlan plan, List<AppStep> steps) {
+        ObjectNode release = plan.release();
+        steps.stream().filter(this::isReviewed).forEach(step -> {
+            ObjectNode edit = release.withArrayProperty("schemas")
+                    .addObject()
+                    .put("prefix", step.schemaPrefix().orElseThrow());
+            step.body().ifPresentOrElse(schema -> edit.set("schema", schema), () -> edit.put("delete", true));
+        });
+        publish(plan, release);
+    }
+
+    final List<AppStep> unreviewed(List<AppStep> steps) {
+        return steps.stream().filter(step -> !isReviewed(step)).toList();
+    }
+
     /** Removes what referred to the application, unless its entries are still waiting for a review or a roll-out. */
-    final void cleanUp(ReleasePlan published, boolean deletesUsers) {
-        List<AppStep> removals = readAttachments().removals(deletesUsers);
+    final void cleanUp(ChangePlan published, boolean deletesUsers) {
+        List<AppStep> removals = unreviewed(readAttachments().removals(deletesUsers));
         if (published.isEmpty() || !change.isDeferred()) {
             take(removals);
         } else if (!removals.isEmpty()) {
-            note(
-                    "once the change has taken effect, repeat this command to remove the roles, schemas and protections of "
-                            + application);
+            note("once the change has taken effect, repeat this command to remove what still refers to " + application
+                    + ": " + String.join("; ", descriptions(removals)));
         }
     }
 
     final void take(List<AppStep> steps) {
         for (AppStep step : steps) {
             try {
-                if (step.isProtected()) {
+                if (step.schemaPrefix().isPresent()) {
                     change.emergency().send(step.url(), url -> send(step, url));
                 } else {
                     send(step, step.url());

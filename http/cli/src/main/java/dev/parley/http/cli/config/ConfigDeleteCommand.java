@@ -2,7 +2,10 @@ package dev.parley.http.cli.config;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.coordination.secret.SealedText;
+import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.config.files.PlanReport;
+import dev.parley.http.cli.config.release.ChangePlan;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -13,6 +16,7 @@ import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FreeText;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -57,6 +61,9 @@ public final class ConfigDeleteCommand extends AskingCommand {
     }
 
     private long deleteEntry() {
+        ObjectNode release = Endpoint.JSON.createObjectNode();
+        release.putArray("changes").addObject().put("path", path).put("delete", true);
+        confirm(release);
         String query = comment.isEmpty() ? "" : "?comment=" + Endpoint.encode(comment);
         long deleted = Long.parseLong(change.send(this, "/v1/config/" + Endpoint.encode(path) + query, this::delete)
                 .header("Parley-Deleted")
@@ -102,11 +109,29 @@ public final class ConfigDeleteCommand extends AskingCommand {
     }
 
     private NodeAnswer send(ObjectNode release) {
-        if (isPrefix && !change.isReview()) {
-            confirmation.require(
-                    terminal, () -> question(release.path("changes").findValuesAsText("path")));
-        }
+        confirm(release);
         return change.send(this, change.url(), url -> post(url, change.body(release, comment)));
+    }
+
+    /** Shows the warnings of the node's plan, and asks a user at a terminal before a prefix, a whole layer or a secret is deleted. */
+    private void confirm(ObjectNode release) {
+        List<String> paths = release.path("changes").findValuesAsText("path");
+        boolean touchesLayer = paths.stream()
+                .anyMatch(entry -> !entry.endsWith("/")
+                        && SealedText.layerOf(entry).filter(LayerNames::isLayer).isPresent());
+        Optional<ChangePlan> plan =
+                touchesLayer ? ChangePlan.requestIfSupported(this, url -> post(url, release)) : Optional.empty();
+        plan.ifPresent(shown -> shown.warnings().forEach(warning -> note("warning: " + warning)));
+        if (change.isReview()) {
+            return;
+        }
+        if (isPrefix) {
+            confirmation.require(terminal, () -> question(paths));
+        } else {
+            plan.filter(ChangePlan::isDestructive)
+                    .ifPresent(shown ->
+                            confirmation.require(terminal, () -> shown.text(List.of()) + "\nMake this change?"));
+        }
     }
 
     /** Counts the entries up to the next slash, which shows that the prefix {@code order} also matches {@code orders/}. */

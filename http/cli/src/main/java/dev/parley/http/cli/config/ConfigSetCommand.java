@@ -1,7 +1,6 @@
 package dev.parley.http.cli.config;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
@@ -9,6 +8,7 @@ import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.client.UnsealOption;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.Confirmation;
 import dev.parley.http.cli.shared.terminal.FreeText;
 import dev.parley.http.cli.shared.terminal.OneLine;
 import dev.parley.http.cli.shared.terminal.StreamKind;
@@ -56,6 +56,9 @@ public final class ConfigSetCommand extends AskingCommand {
     ChangeOptions change = new ChangeOptions();
 
     @Mixin
+    Confirmation confirmation = new Confirmation();
+
+    @Mixin
     IfRevision ifRevision = new IfRevision();
 
     @Option(
@@ -85,7 +88,6 @@ public final class ConfigSetCommand extends AskingCommand {
     @Override
     public void run() {
         Map<String, String> headers = new HashMap<>(JSON);
-        ifRevision.addTo(headers);
         if (!author.isEmpty()) {
             headers.put("Parley-Author", author);
         }
@@ -93,13 +95,24 @@ public final class ConfigSetCommand extends AskingCommand {
             throw usageError("--applied cannot be combined with --stage or --review");
         }
         byte[] value = value();
-        try {
-            change.printResult(this, change.isDeferred() ? defer(value, headers) : put(value, headers));
-        } catch (CommandFailure failure) {
-            throw failure.status() == 400 && isPlainText(value)
-                    ? failure.withMessage("the value must be JSON; to store a string, add --string or write '\""
-                            + text(value) + "\"'; nothing was changed")
-                    : failure;
+        var entry = new EntryChange(this, path, value);
+        entry.plan(unseal, ifRevision.value(), question -> confirmation.require(terminal, question));
+        // The release of several spellings carries the condition in its body.
+        if (!entry.hasFollowers()) {
+            ifRevision.addTo(headers);
+        }
+        if (change.isDeferred()) {
+            change.printResult(this, release(entry, headers));
+        } else if (entry.hasFollowers()) {
+            ObjectNode result = entry.asResponseForEntry(release(entry, headers).json());
+            print(result, change.result(result));
+            change.noteNextStep(this, result);
+        } else {
+            try {
+                change.printResult(this, put(value, headers));
+            } catch (CommandFailure failure) {
+                throw failure.status() == 400 ? entry.explained(failure) : failure;
+            }
         }
         // A script may only have permission to write, and each refused read would be recorded in the audit log.
         if (!form.isJson() && terminal.errKind() == StreamKind.TERMINAL) {
@@ -108,9 +121,6 @@ public final class ConfigSetCommand extends AskingCommand {
     }
 
     private void printHints(PathHints hints) {
-        hints.otherSpelling()
-                .ifPresent(other -> note(
-                        "warning: " + other + " defines the same name and stays as it is; remove the old value there"));
         if (hints.isOnlyEntry()) {
             report(hints.layer() + " has no other entries; if you expected some, check its spelling");
         }
@@ -122,11 +132,11 @@ public final class ConfigSetCommand extends AskingCommand {
         return send("PUT", "/v1/config/" + Endpoint.encode(path) + query, value, headers);
     }
 
-    private NodeAnswer defer(byte[] value, Map<String, String> headers) {
-        ObjectNode release = Endpoint.JSON.createObjectNode();
-        release.putArray("changes").add(ChangeOptions.entry(path, value));
-        byte[] body = change.body(release, comment).toString().getBytes(StandardCharsets.UTF_8);
-        return send("POST", change.url() + "?quorum=" + Endpoint.encode(quorum), body, headers);
+    private NodeAnswer release(EntryChange entry, Map<String, String> headers) {
+        byte[] body = change.body(entry.release(), comment).toString().getBytes(StandardCharsets.UTF_8);
+        String query = "?quorum=" + Endpoint.encode(quorum)
+                + (change.isDeferred() ? "" : "&applied=" + Endpoint.encode(applied));
+        return send("POST", change.url() + query, body, headers);
     }
 
     private NodeAnswer send(String method, String target, byte[] body, Map<String, String> headers) {
@@ -142,24 +152,9 @@ public final class ConfigSetCommand extends AskingCommand {
             }
             NodeAnswer sealing =
                     Sealing.seal(this, terminal, SealedText.layerOf(path).orElse(""));
-            return quoted(sealing.json().path("sealed").asText());
+            return EntryChange.quoted(sealing.json().path("sealed").asText());
         }
         byte[] content = content(1, json);
-        return isString ? quoted(hasArgument ? json : TypedText.decode(content)) : content;
-    }
-
-    private static byte[] quoted(String text) {
-        return TextNode.valueOf(text).toString().getBytes(StandardCharsets.UTF_8);
-    }
-
-    /** Whether quotes are all that it lacks. */
-    private static boolean isPlainText(byte[] value) {
-        String text = text(value);
-        boolean needsNoEscape = text.chars().noneMatch(unit -> unit < ' ' || "\"'\\{}[]".indexOf(unit) >= 0);
-        return !text.isEmpty() && needsNoEscape && !Endpoint.isJson(value);
-    }
-
-    private static String text(byte[] value) {
-        return new String(value, StandardCharsets.UTF_8).strip();
+        return isString ? EntryChange.quoted(hasArgument ? json : TypedText.decode(content)) : content;
     }
 }

@@ -25,7 +25,7 @@ record PathHints(String layer, String entry, JsonNode entries) {
         }
     }
 
-    Optional<String> otherSpelling() {
+    private Optional<String> otherSpelling() {
         return Sealing.overlapping(entries, entry).map(other -> PlanReport.shown(layer + other));
     }
 

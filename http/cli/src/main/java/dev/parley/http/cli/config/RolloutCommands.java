@@ -14,6 +14,7 @@ import dev.parley.http.cli.shared.client.UntriedOption;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
+import dev.parley.http.cli.shared.terminal.Confirmation;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FreeText;
 import java.time.Duration;
@@ -90,6 +91,12 @@ final class RolloutCommands {
         @Mixin
         UnsealOption unseal = new UnsealOption();
 
+        @Mixin
+        Confirmation confirmation = new Confirmation();
+
+        @Option(names = "--string", description = "Store the value as a string, so that it needs no JSON quotes.")
+        boolean isString;
+
         @Option(
                 names = "--comment",
                 converter = FreeText.class,
@@ -109,8 +116,12 @@ final class RolloutCommands {
 
         @Override
         public void run() {
-            ObjectNode body = change.body(Endpoint.JSON.createObjectNode(), comment);
-            body.putArray("changes").add(ChangeOptions.entry(path, content(1, json)));
+            change.isStaged(); // reports malformed stages before standard input is read
+            byte[] value = content(1, json);
+            var entry = new EntryChange(
+                    this, path, isString ? EntryChange.quoted(hasArgument(1) ? json : TypedText.decode(value)) : value);
+            entry.plan(unseal, -1, question -> confirmation.require(terminal, question));
+            ObjectNode body = change.body(entry.release(), comment);
             change.printResult(
                     this, unseal.send(change.url(), attempt -> change.send(this, attempt, url -> post(url, body))));
         }

@@ -114,7 +114,7 @@ final class ConfigCommandsTest {
         printed(set, printed("config get orders/prod/key").getBytes(StandardCharsets.UTF_8));
         assertEquals(key, opened("key"));
         printed("config rollback orders/ " + first);
-        assertTrue(errors().contains("orders/prod/key has the secret of revision " + first), this::errors);
+        assertTrue(errors().contains("the secret of revision " + first + " returns in orders/prod/key"), this::errors);
     }
 
     @Test
@@ -179,7 +179,8 @@ final class ConfigCommandsTest {
         });
         withKeys(List.of(newKey, oldKey), node -> {
             assertEquals("orders/prod/pin  " + oldId + "  old-key\n", printed("config secrets"));
-            printed("config set orders/prod/PIN 1 --unseal");
+            assertEquals(
+                    201, node.put("/v1/config/orders/prod/PIN?unseal=true", "1").status());
             assertEquals(ExitCode.FAILED, run("config secrets --reseal", new byte[0]));
             printed("config delete orders/prod/PIN");
             assertTrue(printed("config secrets --reseal").endsWith("  current\n"));

@@ -35,21 +35,15 @@ public final class FileLayer {
         this.prefix = prefix;
     }
 
-    /** Values that were not parsed from a file of their own. @param origin what messages call their source */
-    static FileLayer of(String prefix, String origin, Map<String, JsonNode> values) {
+    /** Whole entries, each of which is compared only with the stored entry at exactly its path. */
+    static FileLayer verbatim(String prefix, String origin, Map<String, JsonNode> entries) {
         var file = new ConfigFile(origin, Path.of(origin), "", FileFormat.JSON, FileScope.NONE, new byte[0], false);
         var layer = new FileLayer(prefix);
         layer.add(
                 file,
-                values.entrySet().stream()
+                entries.entrySet().stream()
                         .map(value -> new FileValue(value.getKey(), value.getValue(), file))
                         .toList());
-        return layer;
-    }
-
-    /** Whole entries, each of which is compared only with the stored entry at exactly its path. */
-    static FileLayer verbatim(String prefix, String origin, Map<String, JsonNode> entries) {
-        FileLayer layer = of(prefix, origin, entries);
         layer.isVerbatim = true;
         return layer;
     }

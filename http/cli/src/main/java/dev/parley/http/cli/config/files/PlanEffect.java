@@ -1,6 +1,7 @@
 package dev.parley.http.cli.config.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.appconfig.ConfigVariables;
@@ -21,10 +22,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What a plan means for applications, as a node's dry run has computed it.
+ * What a plan means for applications, as a node has computed it.
  *
  * @param json missing if nothing changes, or if the node runs a former release
  * @param targets empty unless the change is to be rolled out
@@ -33,28 +35,45 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
     public static final PlanEffect UNKNOWN = new PlanEffect(MissingNode.getInstance(), List.of(), Targets.NONE);
 
     private static final int NAMES_SHOWN_MAX = 5;
+    private static final int VALUES_SHOWN_MAX = 50;
 
     /**
-     * @param path of the request for releases, or for roll-outs
+     * @param path of the request for releases, or for roll-outs, whose dry run replaces the plan on an older node
      * @param send posts the change to the URL that it is given
      */
     public static PlanEffect ofDryRun(AskingCommand command, String path, Function<String, NodeAnswer> send) {
         try {
-            JsonNode answer = send.apply(path + "?dry_run=true&effect=true").json();
-            return new PlanEffect(
-                    answer.path("effect"),
-                    answer.path("obstacles")
-                            .valueStream()
-                            .map(obstacle -> Obstacle.read(command, obstacle))
-                            .toList(),
-                    Targets.of(answer));
+            return of(command, send.apply("/v1/config-plans").json());
+        } catch (CommandFailure failure) {
+            if (!isUnsupported(failure)) {
+                throw failure;
+            }
+        }
+        try {
+            return of(command, send.apply(path + "?dry_run=true&effect=true").json());
         } catch (CommandFailure failure) {
             if (failure.status() != 400
                     || !failure.problem().path("field").asText().equals("effect")) {
                 throw failure;
             }
-            return new PlanEffect(send.apply(path + "?dry_run=true").json().path("effect"), List.of(), Targets.NONE);
+            return of(command, send.apply(path + "?dry_run=true").json());
         }
+    }
+
+    /** @param plan a node's plan or dry run */
+    public static PlanEffect of(AskingCommand command, JsonNode plan) {
+        return new PlanEffect(
+                plan.path("effect"),
+                plan.path("obstacles")
+                        .valueStream()
+                        .map(obstacle -> Obstacle.read(command, obstacle))
+                        .toList(),
+                Targets.of(plan));
+    }
+
+    /** Whether the request for a plan failed because the node runs an older version. */
+    public static boolean isUnsupported(CommandFailure failure) {
+        return failure.type().equals("no-such-route");
     }
 
     public boolean needsRollout() {
@@ -68,7 +87,14 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
 
     public void addTo(ObjectNode plan) {
         if (json.isObject()) {
-            plan.set("effect", json);
+            ObjectNode effect = json.deepCopy();
+            effect.path("affected").forEach(affected -> {
+                if (affected.path("values") instanceof ArrayNode values) {
+                    IntStream.range(0, values.size())
+                            .forEach(i -> values.set(i, valuePair(values.get(i)).masked()));
+                }
+            });
+            plan.set("effect", effect);
         }
         obstacles.forEach(obstacle -> obstacle.addTo(plan));
         if (targets.json().isObject()) {
@@ -76,19 +102,32 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
         }
     }
 
-    /** One line for all profiles of an application that change in the same way. */
+    /** One line for all profiles of an application that change in the same way. If the plan has values, they follow their readers. */
     public List<String> lines() {
         record Change(String application, String summary) {}
         Map<Change, List<String>> profiles = new LinkedHashMap<>();
         for (JsonNode affected : json.path("affected")) {
             profiles.computeIfAbsent(
-                            new Change(affected.path("application").asText(), summary(affected)),
+                            new Change(
+                                    affected.path("application").asText(),
+                                    affected.path("values").isEmpty() ? summary(affected) : valueLines(affected)),
                             absent -> new ArrayList<>())
                     .add(affected.path("profile").asText());
         }
         List<String> lines = new ArrayList<>();
-        profiles.forEach((change, names) ->
-                lines.add("  " + change.application() + " (" + String.join(", ", names) + ")  " + change.summary()));
+        Map<String, List<String>> readersByValues = new LinkedHashMap<>();
+        profiles.forEach((change, names) -> {
+            String readers = change.application() + " (" + String.join(", ", names) + ")";
+            if (change.summary().startsWith("\n")) {
+                readersByValues
+                        .computeIfAbsent(change.summary(), absent -> new ArrayList<>())
+                        .add(readers);
+            } else {
+                lines.add("  " + readers + "  " + change.summary());
+            }
+        });
+        readersByValues.forEach((values, readers) -> lines.addAll(
+                ("  " + String.join(", ", readers) + values).lines().toList()));
         count("unaffected").ifPresent(count -> lines.add("  no value changes in " + count));
         count("omitted")
                 .ifPresent(
@@ -103,6 +142,27 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
     private Optional<String> count(String field) {
         int count = json.path(field).asInt();
         return count == 0 ? Optional.empty() : Optional.of(count + (count == 1 ? " profile" : " profiles"));
+    }
+
+    private static ValuePair valuePair(JsonNode value) {
+        return new ValuePair(value.path("name").asText(), value, "from", "to");
+    }
+
+    /** Each value on a line of its own, which begins with a line break. */
+    private static String valueLines(JsonNode affected) {
+        List<String> lines = affected.path("values")
+                .valueStream()
+                .limit(VALUES_SHOWN_MAX)
+                .map(value -> valuePair(value).line(""))
+                .collect(Collectors.toCollection(ArrayList::new));
+        int more = affected.path("differences").asInt() - lines.size();
+        if (more > 0) {
+            lines.add("and " + more + " more");
+        }
+        if (!affected.path("problems").isEmpty()) {
+            lines.add("cannot be delivered");
+        }
+        return lines.stream().map(line -> "\n    " + line).collect(Collectors.joining());
     }
 
     private static String summary(JsonNode affected) {
@@ -149,7 +209,7 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
         return application + ", profile " + profile + ", cannot be delivered as variables: " + problem;
     }
 
-    static String printable(String warning) {
+    public static String printable(String warning) {
         return warning.replaceAll("\\p{Cc}", "?");
     }
 

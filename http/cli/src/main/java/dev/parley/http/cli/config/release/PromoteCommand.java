@@ -1,16 +1,14 @@
 package dev.parley.http.cli.config.release;
 
-import dev.parley.http.appconfig.ConfigLayer;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.appconfig.LayerStack;
-import dev.parley.http.cli.config.files.PlanReport;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.UnsealOption;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.OneLine;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -55,32 +53,27 @@ public final class PromoteCommand extends PlannedCommand {
     @Override
     public void run() {
         checkArguments();
-        LayerStack source = read(from);
-        LayerStack target = read(to);
-        // A mistyped profile has the base values, which would otherwise replace the overrides of the target.
-        if (!hasLayer(source, LayerNames::profileOf, from)
-                || !hasLayer(source, LayerNames::applicationOf, application)) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    application + " has no values for the profile " + from + "; check the spelling of both names");
+        ObjectNode intent = Endpoint.JSON.createObjectNode().put("application", application);
+        names.forEach(intent.put("from", from).put("to", to).put("all", all).putArray("names")::add);
+        ChangePlan plan;
+        try {
+            plan = plan("promote", intent);
+        } catch (CommandFailure failure) {
+            throw withAdvice(failure);
         }
-        if (!hasLayer(target, LayerNames::profileOf, to)) {
-            warn(application + " has no values for the profile " + to + " yet; check its spelling");
-        }
-        String targetLayer = LayerNames.prefix(application, to);
-        var promotion = new Promotion(LayerNames.prefix(application, from), source, targetLayer, target);
-        names.forEach(promotion::select);
-        if (all) {
-            promotion.selectOwn("");
-        }
-        promotion
-                .skippedSecrets()
-                .forEach(name ->
-                        warn("skipped " + PlanReport.shown(name) + ", because a secret is copied only if you name it"));
-        ReleasePlan plan = promotion.plan((value, layer) -> resealed(value, layer, targetLayer));
         if (check(plan, List.of())) {
-            publish(plan, "Promote from " + from + " to " + to);
+            publish(plan);
         }
+    }
+
+    private CommandFailure withAdvice(CommandFailure failure) {
+        if (failure.problem().path("field").asText().equals("/promote/names")) {
+            return failure.withAdvice(
+                    "To list the names, run: parley config explain " + application + " --profile " + from);
+        }
+        return UnsealOption.isRefusal(failure)
+                ? failure.withAdvice("To change a secret, use parley config set --secret.")
+                : failure;
     }
 
     private void checkArguments() {
@@ -93,20 +86,6 @@ public final class PromoteCommand extends PlannedCommand {
             throw new CommandFailure(
                     ExitCode.USAGE,
                     "name the values to promote, or add --all; to see which values differ, add --all --plan");
-        }
-    }
-
-    private static boolean hasLayer(LayerStack stack, UnaryOperator<String> part, String name) {
-        return stack.layers().stream().map(ConfigLayer::prefix).map(part).anyMatch(name::equals);
-    }
-
-    private LayerStack read(String profile) {
-        try {
-            return LayerStack.parse(get("/v1/config-apps/" + application + "?as=layers&profiles=" + profile)
-                    .body());
-        } catch (IOException malformed) {
-            throw new CommandFailure(
-                    ExitCode.FAILED, "the response contains no layers; check that the endpoint is a Parley node");
         }
     }
 }

@@ -1,18 +1,16 @@
 package dev.parley.http.cli.config.release;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.parley.coordination.secret.SealedText;
-import dev.parley.http.cli.config.release.ReleasePlan.Difference;
+import com.google.common.collect.Iterables;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.client.UnsealOption;
-import dev.parley.http.cli.shared.terminal.CommandFailure;
-import dev.parley.http.cli.shared.terminal.ExitCode;
 import java.util.List;
 import picocli.CommandLine.Mixin;
 
 /** What {@code rollback} and {@code undo} share: both publish earlier values again. */
 abstract class RevertingCommand extends PlannedCommand {
+    private static final int PATHS_SHOWN_MAX = 10;
+
     @Mixin
     private UnsealOption unseal = new UnsealOption();
 
@@ -21,29 +19,18 @@ abstract class RevertingCommand extends PlannedCommand {
         return unseal.send(url, attempt -> post(attempt, body));
     }
 
-    /** Turns the response of {@code /v1/config-diff} into the differences that reverse it. */
-    static List<Difference> reversed(JsonNode diff) {
-        return diff.path("changes")
-                .valueStream()
-                .map(change -> new Difference(change.path("path").asText(), change.path("to"), change.path("from")))
-                .toList();
+    /** Whoever goes back must know what still moves forward. */
+    final void remindOf(List<RolloutInRange> rollouts) {
+        rollouts.stream().filter(rollout -> !rollout.isAborted()).forEach(rollout -> warn(rollout.reminder()));
     }
 
-    final void revert(ReleasePlan plan, String defaultComment) {
-        plan.writes().forEach((path, value) -> {
-            if (value.toString().contains('"' + SealedText.WITHHELD + '"')) {
-                throw new CommandFailure(
-                        ExitCode.FAILED,
-                        "the earlier value of " + path
-                                + " was later sealed, so reverting to it requires the permission \"read secret "
-                                + SealedText.layerOf(path).orElse("") + "*\"");
-            }
-            if (SealedText.occursIn(value)) {
-                warn(path + " gets an earlier secret back; check that this secret is still valid");
-            }
-        });
-        if (check(plan, List.of())) {
-            publish(plan, defaultComment);
+    /** The command's arguments do not show that it deletes anything. */
+    final void noteDeletions(ChangePlan plan) {
+        List<String> paths = plan.deletedPaths();
+        if (!paths.isEmpty() && !change.isDeferred()) {
+            int more = paths.size() - PATHS_SHOWN_MAX;
+            note("deleted " + String.join(", ", Iterables.limit(paths, PATHS_SHOWN_MAX))
+                    + (more > 0 ? " and " + more + " more" : ""));
         }
     }
 }

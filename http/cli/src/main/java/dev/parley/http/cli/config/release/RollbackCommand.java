@@ -3,11 +3,11 @@ package dev.parley.http.cli.config.release;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.Endpoint;
-import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -15,8 +15,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "rollback",
         description =
-                "Reverts a path or prefix to an earlier revision or time. The rollback is a new release, whose revision is printed.")
+                "Reverts a path or prefix to an earlier revision or time, and aborts the roll-outs within it. The rollback is a new release, whose revision is printed.")
 public final class RollbackCommand extends RevertingCommand {
+    private static final String ROLLBACKS = "/v1/config-rollbacks";
+    private static final String ABORT_ROLLOUTS = "abort_rollouts";
+
     @Parameters(
             index = "0",
             paramLabel = "<path>",
@@ -28,23 +31,56 @@ public final class RollbackCommand extends RevertingCommand {
 
     @Override
     public void run() {
-        boolean isRevision = point.matches("[-+]?[0-9]{1,18}");
-        long revision = isRevision ? Long.parseLong(point) : revisionAtTime();
-        if (isRevision && !onlyPlans && (change.isReview() || !change.isStaged())) {
-            rollBackOnNode(revision);
-            return;
-        }
+        long revision = isRevision() ? Long.parseLong(point) : revisionAtTime();
+        boolean isImmediate = !onlyPlans && !change.isDeferred();
+        ObjectNode rollback =
+                Endpoint.JSON.createObjectNode().put(scope(), path).put("revision", revision);
         if (revision < 1) {
+            // Released scripts get the node's refusal, and with it the exit code 1.
+            if (isImmediate || (!onlyPlans && change.isReview())) {
+                post(ROLLBACKS, rollback);
+            }
             throw new CommandFailure(ExitCode.USAGE, "the revision must be at least 1, but was " + revision);
         }
-        JsonNode diff = get("/v1/config-diff?from=" + revision + "&prefix=" + Endpoint.encode(path))
-                .json();
-        List<ReleasePlan.Difference> differences = reversed(diff).stream()
-                .filter(difference -> isPrefix() || difference.path().equals(path))
-                .toList();
-        revert(
-                ReleasePlan.ofEntries(diff.path("to").asLong(), List.of(path), differences),
-                "Roll back to revision " + revision);
+        if (isImmediate) {
+            rollBackNow(rollback);
+            return;
+        }
+        ChangePlan plan = plan("rollback", rollback);
+        if (check(plan, List.of())) {
+            remindOf(plan.rollouts());
+            boolean hasAborted = abortRollouts(plan);
+            // A roll-out may have finished before it could be aborted.
+            publish(hasAborted ? plan("rollback", rollback) : plan);
+        }
+    }
+
+    private boolean isRevision() {
+        return point.matches("[-+]?[0-9]{1,18}");
+    }
+
+    /** A rollback to a revision is what a person runs in a hurry, so it asks only if it would lose something. */
+    @Override
+    boolean needsConfirmation(ChangePlan plan) {
+        return plan.isDestructive()
+                || ((!isRevision() || (change.isStaged() && !change.isReview())) && !plan.isEmpty());
+    }
+
+    private boolean abortRollouts(ChangePlan plan) {
+        List<RolloutInRange> within =
+                plan.rollouts().stream().filter(RolloutInRange::isAborted).toList();
+        for (RolloutInRange rollout : within) {
+            try {
+                String reason = comment.isEmpty() ? plan.defaultComment() : comment;
+                post("/v1/config-rollouts/" + rollout.id() + ":abort?comment=" + Endpoint.encode(reason));
+                note("aborted " + rollout.title());
+            } catch (CommandFailure failure) {
+                if (!failure.type().equals("superseded")) {
+                    throw failure;
+                }
+            }
+        }
+        return !within.isEmpty();
     }
 
     /** Existing scripts expect a revision from every rollback. */
@@ -84,22 +120,59 @@ public final class RollbackCommand extends RevertingCommand {
                 "the history of '" + path + "' does not go back to " + time + "; choose a later time or a revision");
     }
 
-    /** The node computes the changes, so the user needs no permission to read them. */
-    private void rollBackOnNode(long revision) {
-        ObjectNode rollback =
-                Endpoint.JSON.createObjectNode().put(scope(), path).put("revision", revision);
-        ObjectNode body = change.body(
-                change.isReview() ? Endpoint.JSON.createObjectNode().set("rollback", rollback) : rollback, comment);
-        NodeAnswer answer =
-                change.send(this, change.isReview() ? change.url() : "/v1/config-rollbacks", url -> send(url, body));
-        answer.json()
-                .path("secrets")
-                .forEach(secret -> warn(secret.asText() + " has the secret of revision " + revision + " again"));
-        if (change.isReview() || answer.json().has("proposal")) {
-            change.printResult(this, answer);
+    /** The node computes the changes again, so the rollback also works for a user who may not read them, and so gets no plan. */
+    private void rollBackNow(ObjectNode rollback) {
+        ObjectNode body = rollback.deepCopy().put(ABORT_ROLLOUTS, true);
+        Optional<ChangePlan> plan = Optional.empty();
+        try {
+            plan = planIfSupported("rollback", rollback);
+            if (plan.isEmpty()) {
+                body.remove(ABORT_ROLLOUTS);
+                warn(
+                        "this node runs an older version of Parley, whose rollbacks abort nothing; check parley config rollout list");
+            }
+        } catch (CommandFailure failure) {
+            if (failure.status() != 403) {
+                throw failure;
+            }
+        }
+        // A rollback that the node will refuse must not abort anything on the way.
+        boolean isBlocked = plan.filter(shown -> !obstacles(shown).isEmpty()).isPresent();
+        if (isBlocked) {
+            body.remove(ABORT_ROLLOUTS);
+            plan.get().rollouts().forEach(rollout -> warn(rollout.reminder()));
         } else {
-            terminal.err().println("nothing differs from revision " + revision);
-            print(answer, change.result(answer.json()));
+            plan.ifPresent(shown -> confirm(shown, body));
+        }
+        String reason = comment.isEmpty() && !isRevision()
+                ? plan.map(ChangePlan::defaultComment).orElse("")
+                : comment;
+        change.body(body, reason);
+        printResult(
+                (ObjectNode)
+                        change.send(this, ROLLBACKS, url -> send(url, body)).json(),
+                rollback.path("revision"));
+        plan.ifPresent(this::noteDeletions);
+    }
+
+    /** Whoever has confirmed a plan gets exactly that plan, or a refusal. */
+    private void confirm(ChangePlan plan, ObjectNode body) {
+        check(plan, List.of());
+        if (needsConfirmation(plan) && plan.release().has("unchanged")) {
+            body.set("unchanged", plan.release().path("unchanged"));
+        }
+    }
+
+    private void printResult(ObjectNode result, JsonNode revision) {
+        ChangePlan.warningsOf(result).forEach(this::warn);
+        List<RolloutInRange> rollouts = RolloutInRange.allOf(result);
+        remindOf(rollouts);
+        rollouts.stream().filter(RolloutInRange::isAborted).forEach(rollout -> note("aborted " + rollout.title()));
+        print(withWarnings(result), change.result(result));
+        if (result.has("proposal")) {
+            note(change.outcome(result));
+        } else {
+            note((rollouts.isEmpty() ? "nothing differs" : "no stored entry differs") + " from revision " + revision);
         }
     }
 }

@@ -149,6 +149,11 @@ public abstract class AskingCommand extends PrintingCommand {
                         + " that the entry does not exist.")
         Long revision = NOT_GIVEN;
 
+        /** Negative if the flag is not given. */
+        public long value() {
+            return revision;
+        }
+
         public void addTo(Map<String, String> headers) {
             if (revision == 0) {
                 headers.put("If-None-Match", "*");

@@ -103,6 +103,11 @@ public final class ChangeOptions {
         }
     }
 
+    /** Adds the roll-out to the request for a plan. Default stages are left to the node, which names them among the obstacles. */
+    public ObjectNode withOwnStages(ObjectNode intent) {
+        return isStaged() && rollout.hasStages() ? body(intent, "") : intent;
+    }
+
     /** Adds the stages and the comment, if there are any, to the body of a release. */
     public ObjectNode body(ObjectNode release, String comment) {
         if (isReview || !rollout.hasStages()) {

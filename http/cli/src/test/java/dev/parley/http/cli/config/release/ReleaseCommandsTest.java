@@ -161,8 +161,7 @@ final class ReleaseCommandsTest {
         assertNotes("dev", "config delete shop/live/db.pool", "shop/live/db/pool defines");
         assertRefused("dev", "config delete shop/live/db.pool --review", "shop/live/db/pool defines");
         node.runAtTerminal("dev", "config set shop/live/db.pool 2", "")
-                .assertFails(ExitCode.OK, "shop/live/db/pool defines");
-        assertEquals("", node.run("dev", "config set shop/live/db.pool 3").errors());
+                .assertFails(ExitCode.OK, "also applies to shop/live/db/pool");
         assertNotes("dev", "config history --app shop --profile liev", "no changes below shop/liev/");
         assertRefused("dev", "config rollback shop/liev/ 1h", "check its spelling");
         node.runAtTerminal("dev", "config set shpo/live/n 1", "")

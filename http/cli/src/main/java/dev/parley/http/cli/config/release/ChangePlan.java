@@ -1,0 +1,185 @@
+package dev.parley.http.cli.config.release;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.config.files.PlanEffect;
+import dev.parley.http.cli.config.files.PlanReport;
+import dev.parley.http.cli.config.files.ValuePair;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** What a change will do, as a node has planned it. The command line only shows a plan, and sends its release back. */
+public record ChangePlan(JsonNode json, PlanEffect effect) {
+    private static final String URL = "/v1/config-plans";
+    private static final Set<String> LOSSES = Set.of("empties-layer", "deletes-secret");
+
+    /** @throws CommandFailure if the node refuses the change, or is too old to plan it */
+    public static ChangePlan request(AskingCommand command, ObjectNode intent) {
+        return required(requestIfSupported(command, url -> command.post(url, intent)));
+    }
+
+    /**
+     * Empty if the node is too old to plan changes.
+     *
+     * @param send posts the intent to the URL that it is given
+     */
+    public static Optional<ChangePlan> requestIfSupported(AskingCommand command, Function<String, NodeAnswer> send) {
+        try {
+            JsonNode json = send.apply(URL + "?values=true").json();
+            return Optional.of(new ChangePlan(json, PlanEffect.of(command, json)));
+        } catch (CommandFailure failure) {
+            if (PlanEffect.isUnsupported(failure)) {
+                return Optional.empty();
+            }
+            throw failure;
+        }
+    }
+
+    static ChangePlan required(Optional<ChangePlan> plan) {
+        return plan.orElseThrow(
+                () -> new CommandFailure(
+                        ExitCode.UNAVAILABLE,
+                        "this node runs an older version of Parley, which cannot plan the change; use an upgraded node, or the command line of that version; nothing was changed"));
+    }
+
+    ChangePlan withoutTargets() {
+        return new ChangePlan(json, effect.withoutTargets());
+    }
+
+    /** Whether no entry changes. */
+    public boolean isEmpty() {
+        return !json.has("release");
+    }
+
+    long revision() {
+        return json.path("revision").asLong();
+    }
+
+    /** The body of the release, roll-out or review that carries out the plan. */
+    public ObjectNode release() {
+        return json.path("release") instanceof ObjectNode release
+                ? release.deepCopy()
+                : Endpoint.JSON.createObjectNode();
+    }
+
+    String defaultComment() {
+        return json.path("comment").asText();
+    }
+
+    /** Whether the change empties a layer or deletes a secret, which a user at a terminal must confirm. */
+    public boolean isDestructive() {
+        return json.path("warnings")
+                .valueStream()
+                .anyMatch(warning -> LOSSES.contains(warning.path("type").asText()));
+    }
+
+    public List<String> warnings() {
+        return Stream.concat(warningsOf(json).stream(), effect.warnings().stream())
+                .toList();
+    }
+
+    /** The messages in the member {@code warnings} of a node's response. */
+    public static List<String> warningsOf(JsonNode response) {
+        return response.path("warnings")
+                .valueStream()
+                .map(warning -> PlanEffect.printable(warning.path("message").asText()))
+                .toList();
+    }
+
+    /** What each affected application gets before and after the change. */
+    public List<String> effectLines() {
+        return effect.lines();
+    }
+
+    List<RolloutInRange> rollouts() {
+        return RolloutInRange.allOf(json);
+    }
+
+    /** The paths that the change deletes, as far as they are stored. */
+    public List<String> deletedPaths() {
+        return entries()
+                .filter(entry -> entry.path("type").asText().equals("delete"))
+                .map(entry -> PlanReport.shown(entry.path("path").asText()))
+                .toList();
+    }
+
+    private Stream<JsonNode> entries() {
+        return json.path("entries").valueStream();
+    }
+
+    /** @param steps what the command does in addition to the release */
+    public String text(List<String> steps) {
+        List<String> lines = new ArrayList<>();
+        entries().map(ChangePlan::line).forEach(lines::add);
+        lines.addAll(effect.lines());
+        lines.addAll(remainingLines());
+        rollouts().forEach(rollout -> lines.add("* " + rollout.step()));
+        steps.forEach(step -> lines.add("* " + step));
+        lines.add(PlanReport.summary(count("add"), count("change"), count("delete"), revision()));
+        return String.join("\n", lines);
+    }
+
+    private static String line(JsonNode entry) {
+        var values = new ValuePair(entry.path("path").asText(), entry, "from", "to");
+        return values.line(
+                entry.has("inherited_from")
+                        ? " (from " + entry.path("inherited_from").asText() + ")"
+                        : "");
+    }
+
+    private List<String> remainingLines() {
+        List<String> lines = new ArrayList<>();
+        for (JsonNode item : json.path("remaining")) {
+            var values = new ValuePair(item.path("name").asText(), item, "target", "source");
+            String reason =
+                    switch (item.path("reason").asText()) {
+                        case "secret" -> "a secret is copied only if you name it";
+                        case "inherited" -> "the source inherits its value, which is copied only if you name it";
+                        case "only-in-target" -> "only in the target";
+                        default -> "not selected";
+                    };
+            lines.add("  ? " + PlanReport.shown(values.name()) + "  " + values.comparison() + "  " + reason);
+        }
+        if (json.has("remaining_omitted")) {
+            lines.add("  and " + json.path("remaining_omitted") + " more");
+        }
+        if (!lines.isEmpty()) {
+            lines.addFirst("stays different");
+        }
+        return lines;
+    }
+
+    /** The form for programs. It has no release, because a plan ends up in logs and must not contain passwords. */
+    ObjectNode json(List<String> steps) {
+        ObjectNode shown = Endpoint.JSON.createObjectNode().put("revision", revision());
+        List.of("add", "change", "delete").forEach(type -> shown.put(type, count(type)));
+        ArrayNode entries = shown.putArray("entries");
+        entries()
+                .forEach(
+                        entry -> entries.add(new ValuePair(entry.path("path").asText(), entry, "from", "to").masked()));
+        json.path("remaining").forEach(item -> shown.withArrayProperty("remaining")
+                .add(new ValuePair(item.path("name").asText(), item, "target", "source").masked()));
+        if (!json.path("rollouts").isEmpty()) {
+            shown.set("rollouts", json.path("rollouts"));
+        }
+        steps.forEach(shown.putArray("steps")::add);
+        effect.addTo(shown);
+        return shown;
+    }
+
+    private long count(String type) {
+        return entries()
+                .filter(entry -> entry.path("type").asText().equals(type))
+                .count();
+    }
+}

@@ -1,0 +1,197 @@
+package dev.parley.http.cli.config.release;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.http.cli.fixture.CommandRun;
+import dev.parley.http.cli.fixture.ProtectedNode;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What rollbacks, undos and deletions do about roll-outs, secrets and references, and what they say of it. */
+final class GoingBackCommandsTest {
+    @TempDir
+    Path directory;
+
+    private ProtectedNode node;
+
+    @BeforeEach
+    void start() throws IOException {
+        node = new ProtectedNode(directory);
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    private String admin(String line) {
+        return node.output("admin", line);
+    }
+
+    private void assertNotes(String user, String line, String... notes) {
+        CommandRun run = node.run(user, line);
+        Stream.of(notes).forEach(note -> run.assertFails(ExitCode.OK, note));
+    }
+
+    private String stateOf(String rollout) {
+        return admin("config rollout show " + rollout).split("  ")[1];
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " --review", " --stage zone=b:1h", " --json"})
+    void everyFormOfARollbackAbortsTheRolloutsWithinItsRange(String options) throws IOException {
+        admin("config unprotect --profile prod");
+        String good = admin("config set shop/live/pool 20");
+        admin("config set shop/live/pool 30");
+        String within = admin("config set shop/live/pool 5000 --stage zone=a:1h");
+        String inherited = admin("config set shop/_base/timeout 1 --stage zone=a:1h");
+        String unrelated = admin("config set mail/live/port 1 --stage zone=a:1h");
+        Files.writeString(directory.resolve("shop-live.yml"), "host: a");
+        Files.writeString(directory.resolve("shop-test.yml"), "host: a");
+        String across = admin("config apply --profiles live,test --stage zone=a:1h "
+                + directory.resolve("shop-live.yml") + " " + directory.resolve("shop-test.yml"));
+
+        String plan = admin("config rollback shop/live/ " + good + " --plan");
+        assertTrue(plan.contains("* abort roll-out " + within + " of shop/live/pool"), plan);
+        assertTrue(plan.contains("* leave roll-out " + across), plan);
+        assertEquals("running", stateOf(within));
+
+        CommandRun run = node.run("dev", "config rollback shop/live/ " + good + options);
+        String said = run.output() + run.errors();
+        assertTrue(said.contains("rollout abort " + across) && said.contains("rollout abort " + inherited), said);
+        assertFalse(said.contains("rollout abort " + unrelated), said);
+        assertEquals("aborted", stateOf(within));
+        Stream.of(across, inherited, unrelated).forEach(id -> assertEquals("running", stateOf(id)));
+    }
+
+    @Test
+    void aRollbackAbortsARolloutEvenIfNoStoredEntryDiffersOrTheUserMayOnlyWrite() throws IOException {
+        String good = admin("config set shop/live/pool 20");
+        node.addLimitedUser("writer", "write config shop/*");
+        for (String user : List.of("dev", "writer")) {
+            String rollout = admin("config set shop/live/pool 5000 --stage zone=a:1h");
+            assertNotes(user, "config rollback shop/ " + good, "aborted roll-out " + rollout);
+            assertEquals("20", admin("config get shop/live/pool --client a,zone=a"));
+        }
+    }
+
+    @Test
+    void aRollbackThatIsRefusedAbortsNothing() {
+        String rollout = admin("config set orders/prod/size 1 --stage zone=a:1h --emergency test");
+
+        node.run("dev", "config rollback orders/ 2").assertFails(ExitCode.FAILED, "rollout abort " + rollout);
+        node.run("dev", "config rollback orders/ 99999").assertFails(ExitCode.FAILED, "does not exist yet");
+        assertEquals("running", stateOf(rollout));
+    }
+
+    @Test
+    void overHttpARollbackOnlyNamesTheRolloutsUnlessItIsAskedToAbortThem() throws IOException {
+        String body = "{\"prefix\":\"shop/\",\"revision\":" + admin("config set shop/live/pool 20");
+        String rollout = admin("config set shop/live/pool 5000 --stage zone=a:1h");
+
+        JsonNode named = node.server()
+                .post("/v1/config-rollbacks", body + "}", node.header("dev"))
+                .json();
+        assertEquals("keep", named.at("/rollouts/0/action").asText());
+        assertEquals("running", stateOf(rollout));
+        node.server().post("/v1/config-rollbacks", body + ",\"abort_rollouts\":true}", node.header("dev"));
+        assertEquals("aborted", stateOf(rollout));
+    }
+
+    @Test
+    void aRollbackNeedsThePermissionToWriteOnlyWhatItChanges() throws IOException {
+        node.addLimitedUser("tester", "read config *", "write config@test *");
+        String good = admin("config set shop/test/pool 20");
+        admin("config set shop/test/pool 30");
+        node.output("tester", "config rollback shop/ " + good + " --review");
+        node.output("tester", "config rollback shop/ " + good);
+        assertEquals("20", admin("config get shop/test/pool"));
+
+        admin("config set shop/live/pool 30");
+        node.run("tester", "config rollback shop/ " + good).assertFails(ExitCode.FAILED, "write config");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "config rollback shop/live/ 2",
+                "config undo SECRET",
+                "config delete shop/live/password",
+                "config delete --prefix shop/",
+                "app delete shop"
+            })
+    void everyCommandAsksAtATerminalBeforeItEmptiesALayerAndTellsAScriptWhatItDeleted(String command) {
+        String line = command.replace("SECRET", admin("config set shop/live/password --secret"));
+
+        node.runAtTerminal("admin", line, "\n").assertFails(ExitCode.FAILED, "canceled");
+        assertEquals("shop/live/password", admin("config list shop/"));
+        assertNotes("admin", line, "deletes every entry of shop/live/", "deletes a secret in shop/live/password");
+        assertEquals("", admin("config list shop/"));
+    }
+
+    @Test
+    void aRollbackThatLosesNothingDoesNotAskAndNamesWhatItDeletes() {
+        String good = admin("config set shop/live/pool 20");
+        admin("config set shop/live/added 1");
+
+        node.runAtTerminal("dev", "config rollback shop/ " + good, "")
+                .assertFails(ExitCode.OK, "deleted shop/live/added");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"app delete shop", "app rename shop store"})
+    void anUndoNamesWhatItCannotBringBack(String removal) {
+        admin("config set shop/live/pool 20");
+        admin("config schema set shop/live/pool {}");
+        admin("config protect --prefix shop/live/ --except admin");
+        admin("app new shop --profile live --out " + directory.resolve("instance"));
+        String undo = "config undo " + admin(removal);
+
+        String forDeveloper = node.run("dev", undo + " --plan --json").output();
+        assertTrue(forDeveloper.contains("its roles") && !forDeveloper.contains("app-shop"), forDeveloper);
+        assertNotes(
+                "admin",
+                undo,
+                "does not get back the schema of shop/live/pool",
+                "the protection of shop/live/",
+                "the role app-shop.live",
+                "the user shop.live",
+                removal.contains("rename") ? "store has no entries afterwards, but keeps" : "");
+        assertEquals("20", admin("config get shop/live/pool"));
+    }
+
+    @Test
+    void anUndoAfterACompactionSaysThatItCannotTellWhatIsMissing() throws IOException {
+        admin("config set shop/live/pool 20");
+        String removal = admin("app delete shop");
+        admin("kv compact " + admin("config set mail/live/port 1"));
+
+        assertNotes("admin", "config undo " + removal, "only the entries of shop are restored");
+        assertEquals("20", admin("config get shop/live/pool"));
+    }
+
+    @Test
+    void aRenameMovesSecretsThatItsAuthorMayNotOpenOnlyThroughAReviewThatDisclosesNothing() throws IOException {
+        admin("config set shop/prod/password --secret --emergency test");
+        admin("config set mail/live/password --secret");
+        node.addLimitedUser("spy", "read secret mine/*");
+
+        node.run("dev", "app rename mail post --review").assertFails(ExitCode.FAILED, "read secret mail/live/*");
+        node.run("dev", "app rename shop mine --review").assertFails(ExitCode.FAILED, "read secret shop/prod/*");
+        node.output("lead", "config review approve " + node.output("dev", "app rename shop store --review"));
+        assertEquals("hunter2", admin("config get store/prod/password --secret"));
+    }
+}

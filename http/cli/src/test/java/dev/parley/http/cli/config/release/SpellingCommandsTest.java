@@ -1,0 +1,161 @@
+package dev.parley.http.cli.config.release;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.http.cli.fixture.CommandRun;
+import dev.parley.http.cli.fixture.ProtectedNode;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** No way of writing leaves a layer with two values for one name, and a promotion says what stays different. */
+final class SpellingCommandsTest {
+    private static final String PROMOTE = "config promote shop --from test --to live ";
+
+    @TempDir
+    Path directory;
+
+    private ProtectedNode node;
+
+    @BeforeEach
+    void start() throws IOException {
+        node = new ProtectedNode(directory);
+        admin("config unprotect --profile prod");
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    private String admin(String line) {
+        return node.output("admin", line);
+    }
+
+    private void assertNotes(String user, String line, String... notes) {
+        CommandRun run = node.run(user, line);
+        Stream.of(notes).forEach(note -> run.assertFails(ExitCode.OK, note));
+    }
+
+    private String stored() {
+        return admin("config get shop/live/ --relative");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '\'', textBlock = """
+        db/pool 5          | DB_POOL "50"                 | {"DB_POOL":5}
+        DB_POOL "5"        | db {"pool":50,"url":"l"}     | {"db":{"pool":5,"url":"l"}}
+        timeout 5          | TIMEOUT "50"                 | {"TIMEOUT":5}
+        db/max-size 5      | db/maxSize 50                | {"db/maxSize":5}
+        hosts ["a"]        | HOSTS_0 "x";HOSTS_1 "y"      | {"hosts":["a"]}
+        HOSTS_1 "a"        | hosts ["x","y"]              | {"hosts":["x","a"]}
+        hosts[0] "a"       | hosts ["x","y"]              | {"hosts[0]":"a"}
+        pages[404] "a"     | pages[500] "x"               | {"pages[404]":"a","pages[500]":"x"}
+        db/pool 5          | db {"url":"l"}               | {"db":{"url":"l","pool":5}}
+        retry [1]          | RETRY_2_DELAY "9"            | {"RETRY_2_DELAY":"9","retry":[1]}
+        größe 1            | grüße 2                      | {"größe":1,"grüße":2}
+        """)
+    void aPromotionChangesTheStoredSpelling(String source, String target, String expected) {
+        admin("config set shop/test/" + source);
+        Stream.of(target.split(";")).forEach(entry -> admin("config set shop/live/" + entry));
+
+        admin(PROMOTE + "--all");
+        assertEquals(expected, stored());
+        assertNotes("admin", PROMOTE + "--all", "no entry needs to change");
+    }
+
+    @Test
+    void twoVariablesThatDifferOnlyInCaseKeepTheirTwoValuesInAPromotion() throws IOException {
+        for (String entry : List.of("test/http_proxy 1", "test/HTTP_PROXY 2", "live/HTTP_PROXY 3")) {
+            node.server().put("/v1/config/shop/" + entry.split(" ")[0], entry.split(" ")[1], node.header("dev"));
+        }
+
+        admin(PROMOTE + "--all");
+        assertEquals("{\"HTTP_PROXY\":2,\"http_proxy\":1}", stored());
+    }
+
+    @Test
+    void aPromotionAlsoStoresTheNameThatAWeakerLayerDefines() {
+        Stream.of("_base/db/pool 1", "test/db/pool 5", "live/DB_POOL 50")
+                .forEach(entry -> admin("config set shop/" + entry));
+
+        admin(PROMOTE + "db.pool");
+        assertEquals("{\"DB_POOL\":5,\"db/pool\":5}", stored());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"set", "set --applied all", "set --if-revision 0", "rollout start --stage 100%:1h"})
+    void aNewValueReachesTheOtherSpellingsOfItsName(String command) {
+        admin("config set shop/live/DB_POOL 50");
+
+        assertNotes("dev", "config " + command + " shop/live/db/pool 5", "also applies to shop/live/DB_POOL");
+        assertEquals("DB_POOL='5'", admin("config get --app shop --profile live --as env --client a"));
+    }
+
+    @Test
+    void aValueWithOtherSpellingsKeepsItsConditionAndTheMembersOfItsResult() {
+        admin("config set shop/live/DB_POOL 50");
+
+        node.run("dev", "config set shop/live/db/pool 5 --if-revision 3").assertFails(ExitCode.FAILED, "412");
+        assertTrue(admin("config set shop/live/db/pool 5 --json")
+                .startsWith("{\"path\":\"shop/live/db/pool\",\"value\":5,"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        /v1/config-releases | ''
+        /v1/config-rollouts | ,"stages":[{"percent":5,"for":"1h"}]
+        """)
+    void aRequestStoresOnlyWhatItNamesAndWarns(String url, String stages) throws IOException {
+        admin("config set shop/live/DB_POOL 50");
+        String body = "{\"changes\":[{\"path\":\"shop/live/db.pool\",\"value\":5}]" + stages + "}";
+
+        for (JsonNode response : List.of(
+                node.server()
+                        .put("/v1/config/shop/live/db/pool", "5", node.header("dev"))
+                        .json(),
+                node.server().post(url, body, node.header("dev")).json())) {
+            assertTrue(response.at("/warnings/0/message").asText().contains("shop/live/DB_POOL"), response::toString);
+        }
+        assertEquals("50", admin("config get shop/live/DB_POOL"));
+    }
+
+    @Test
+    void aPromotionNamesWhatStaysDifferent() {
+        Stream.of(
+                        "_base/routes/home 1",
+                        "test/routes/shop 1",
+                        "test/size 1",
+                        "live/routes/shop 1",
+                        "live/routes/retired 2",
+                        "live/routes/home 3")
+                .forEach(entry -> admin("config set shop/" + entry));
+
+        assertNotes("dev", PROMOTE + "routes", "only live has routes.retired", "stays different in routes.home");
+        String plan = admin(PROMOTE + "routes --plan");
+        assertTrue(plan.contains("? routes.retired  2  only in the target"), plan);
+        assertTrue(plan.contains("? size  not set, not 1  not selected"), plan);
+        assertFalse(plan.contains("routes.shop"), plan);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"set", "set --review", "set --stage 1:1h", "rollout start --stage 1:1h"})
+    void aTextThatAShellHasUnquotedIsRefusedWithTheWayToStoreIt(String command) {
+        String line = "config " + command + " shop/live/timeout 15s";
+
+        node.run("dev", line).assertFails(ExitCode.FAILED, "add --string or write '\"15s\"'");
+        node.output("dev", line + " --string");
+    }
+}
