@@ -10,18 +10,26 @@ import dev.parley.coordination.gossip.PeerIdentity;
 import dev.parley.coordination.gossip.Transport;
 import dev.parley.coordination.gossip.channel.Channels;
 import dev.parley.coordination.secret.SealingKeys;
+import dev.parley.store.command.AccessCommand;
 import dev.parley.store.command.Command;
+import dev.parley.store.command.ConfigCommand;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.ConfigCommand.Propose;
 import dev.parley.store.command.ConfigCommand.Propose.Quorum;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.MemberCommand;
 import dev.parley.store.command.Outcome;
+import dev.parley.store.command.ReviewCommand;
+import dev.parley.store.command.ReviewedChange;
+import dev.parley.store.command.SchemaEdit;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.replica.MemoryCluster;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.storage.StateView;
+import dev.parley.store.view.Access;
+import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.ConfigProposal;
 import dev.parley.store.view.ConfigProposal.Verdict;
 import dev.parley.store.view.ConfigProposals;
@@ -120,6 +128,50 @@ final class ConfigVoterTest {
         long majority = propose(new Quorum.Majority());
         await(() -> !proposal(majority).isPending());
         assertInstanceOf(Verdict.Committed.class, proposal(majority).verdict());
+    }
+
+    @Test
+    void theValuesOfAReviewAreCheckedAgainstItsNewSchemas() {
+        for (String node : List.of("n1", "n2", "n3")) {
+            submit(
+                    "n1",
+                    new MemberCommand.RegisterMember(
+                            node, new UUID(1, node.hashCode()), "http://" + node, EntryCodec.FORMAT_LEVEL));
+        }
+        cluster.replica("n1").seekLeadership(true);
+        await(() -> {
+            try (StateView view = cluster.replica("n1").view().orElseThrow()) {
+                return ClusterState.formatLevel(view) == EntryCodec.FORMAT_LEVEL;
+            }
+        });
+        votes("n2");
+        submit("n1", new ConfigCommand.PutSchema(Key.of("a"), Bytes.utf8("false"), 0));
+        List.of("dora", "lea").forEach(user -> submit("n1", new AccessCommand.PutUser(user, List.of("root"), "")));
+        submit("n1", new AccessCommand.PutToken("t", "dora", Bytes.wrap(new byte[32]), 0));
+        as("dora", new AccessCommand.SetMode(Access.Mode.ENFORCE.ordinal()));
+
+        var change = new ConfigChange(Key.of("a"), Optional.of(Bytes.utf8("1")));
+        var entries = new Propose(List.of(change), new Quorum.Majority(), Command.Precondition.NONE, "", 0);
+        var reviewed = new ReviewedChange(
+                Optional.of(new ConfigCommand.ProposeChecked(entries, Optional.empty(), Optional.empty(), 0)),
+                List.of(new SchemaEdit(Key.of("a"), Optional.of(Bytes.utf8("true")), false)),
+                "",
+                Optional.of(new ReviewedChange.Effect(Bytes.EMPTY, 0)));
+        long review = assertInstanceOf(
+                        Outcome.ReviewStored.class, as("dora", new ReviewCommand.OpenReviewOfEffect(reviewed, 0)))
+                .review();
+        long id = assertInstanceOf(
+                        Outcome.Proposed.class,
+                        as("lea", new ReviewCommand.ApproveReview(review, review, TIMEOUT_MILLIS)))
+                .proposal();
+
+        await(() -> proposal(id).votes().size() == 2);
+        assertInstanceOf(Verdict.Committed.class, proposal(id).verdict());
+    }
+
+    private Outcome as(String user, Command command) {
+        Result result = cluster.replica("n1").submit(Submission.of(command).by(user), PATIENCE);
+        return assertInstanceOf(Result.Decided.class, result).outcome();
     }
 
     @Test

@@ -1,12 +1,14 @@
 package dev.parley.http.api.config;
 
 import com.google.common.primitives.Ints;
+import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.api.config.ProposedLayers.ServiceProfile;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.appconfig.DeliveryCheck;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.ProfileEffect;
+import dev.parley.http.appconfig.RelatedEntries;
 import dev.parley.http.appconfig.UnrepresentableConfig;
 import dev.parley.http.appconfig.ValueChange;
 import dev.parley.store.command.ConfigCommand.ProposeChecked;
@@ -52,6 +54,8 @@ public record EffectDigest(Bytes digest, long revision, SortedMap<String, Bytes>
             BooleanSupplier isOverdue,
             Optional<EffectDigest> earlier) {
         var layers = new ProposedLayers(read, request, change.changes(), isOverdue);
+        List<String> deleted = deletedApplications(layers, change).toList();
+        layers.restrictTo(relatedTo(change)::includes);
         SortedMap<String, Bytes> parts = new TreeMap<>();
         layers.affectedProfiles(change.changes()).stream()
                 .collect(Collectors.groupingBy(ServiceProfile::application))
@@ -69,8 +73,15 @@ public record EffectDigest(Bytes digest, long revision, SortedMap<String, Bytes>
         for (Key prefix : change.schemaPrefixes()) {
             add(digest, read.get(Keyspace.CONFIG_SCHEMA, prefix).map(Version.Live::value));
         }
-        deletedApplications(layers, change).forEach(application -> add(digest, application));
+        deleted.forEach(application -> add(digest, application));
         return new EffectDigest(Bytes.wrap(digest.digest()), read.revision(), parts);
+    }
+
+    private static RelatedEntries relatedTo(ReviewedChange change) {
+        return new RelatedEntries(change.paths().stream()
+                .map(Key::toString)
+                .flatMap(path -> SealedText.layerOf(path).map(layer -> path.substring(layer.length())).stream())
+                .toList());
     }
 
     private Optional<Bytes> currentPart(OpenRead read, String application) {

@@ -55,6 +55,7 @@ public final class ProposedLayers {
 
     private final Map<String, Map<String, Bytes>> cache = new HashMap<>();
     private long cachedBytes;
+    private Predicate<String> isRelevant = entry -> true;
     private final Map<String, Set<String>> storedProfiles = new HashMap<>();
 
     public ProposedLayers(OpenRead read, ApiRequest request, List<ConfigChange> changes, BooleanSupplier isOverdue) {
@@ -82,6 +83,12 @@ public final class ProposedLayers {
      */
     public ConfigLayer stored(String prefix) {
         return new ConfigLayer(prefix, stable(prefix));
+    }
+
+    /** Leaves the other stored entries out of all layers. The predicate gets an entry's path within its layer. */
+    void restrictTo(Predicate<String> entries) {
+        isRelevant = entries;
+        cache.clear();
     }
 
     private void addPending(long id, Key path) {
@@ -292,6 +299,7 @@ public final class ProposedLayers {
             requireReadable(cachedBytes - before);
             Map<String, Bytes> entries = new LinkedHashMap<>();
             byRevision.values().forEach(entries::putAll);
+            entries.keySet().removeIf(isRelevant.negate());
             return entries;
         });
     }
