@@ -17,6 +17,11 @@ public record DeliveryCheck(List<String> problems, List<String> warnings) {
     private static final int ENVIRONMENT_BYTES_MAX = 1 << 20;
 
     public static DeliveryCheck of(MergedConfig config) {
+        return ofAllNames(
+                ContestedNames.in(config.definitions()).map(config::only).orElse(config));
+    }
+
+    static DeliveryCheck ofAllNames(MergedConfig config) {
         List<String> problems = new ArrayList<>();
         List<Clash> clashes = new ArrayList<>(config.shape().clashes());
         try {

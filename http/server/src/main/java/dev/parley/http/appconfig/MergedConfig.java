@@ -2,6 +2,7 @@ package dev.parley.http.appconfig;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import com.google.common.collect.Maps;
 import dev.parley.http.appconfig.Property.Source;
 import dev.parley.http.message.JsonReader;
 import dev.parley.store.config.Spellings;
@@ -148,6 +149,15 @@ public final class MergedConfig {
     /** Sorted by name. */
     public Collection<Property> properties() {
         return Collections.unmodifiableCollection(byName.values());
+    }
+
+    /** This configuration without the other names. */
+    MergedConfig only(Set<String> names) {
+        var part = new MergedConfig();
+        part.byName.putAll(Maps.filterKeys(byName, names::contains));
+        part.firstSpellings.putAll(firstSpellings);
+        definitions.stream().filter(property -> names.contains(property.name())).forEach(part.definitions::add);
+        return part;
     }
 
     /** Every definition in the layers, including the overridden ones, weakest first. */

@@ -1,12 +1,12 @@
 package dev.parley.http.appconfig;
 
-import com.google.common.collect.Sets;
 import dev.parley.store.data.Bytes;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -19,13 +19,7 @@ import java.util.function.Predicate;
  */
 public record ProfileEffect(List<ValueChange> values, List<String> problems, List<String> warnings) {
     public static ProfileEffect between(MergedConfig before, MergedConfig after) {
-        Map<String, Bytes> old = byName(before);
-        Map<String, Bytes> proposed = byName(after);
-        List<ValueChange> values = Sets.union(old.keySet(), proposed.keySet()).stream()
-                .filter(name -> !Objects.equals(old.get(name), proposed.get(name)))
-                .sorted()
-                .map(name -> new ValueChange(name, old.get(name), proposed.get(name)))
-                .toList();
+        List<ValueChange> values = differences(before, after);
         DeliveryCheck delivery = DeliveryCheck.of(after);
         Set<String> warnings = new LinkedHashSet<>(delivery.warnings());
         if (!warnings.isEmpty()) {
@@ -38,11 +32,19 @@ public record ProfileEffect(List<ValueChange> values, List<String> problems, Lis
         return new ProfileEffect(List.of(), List.of(problem), List.of());
     }
 
-    private static Map<String, Bytes> byName(MergedConfig config) {
-        Map<String, Bytes> values =
-                LinkedHashMap.newLinkedHashMap(config.properties().size());
-        config.properties().forEach(property -> values.put(property.name(), property.json()));
-        return values;
+    private static List<ValueChange> differences(MergedConfig before, MergedConfig after) {
+        Map<String, Bytes> old = HashMap.newHashMap(before.properties().size());
+        before.properties().forEach(property -> old.put(property.name(), property.json()));
+        List<ValueChange> values = new ArrayList<>();
+        for (Property property : after.properties()) {
+            Bytes former = old.remove(property.name());
+            if (!property.json().equals(former)) {
+                values.add(new ValueChange(property.name(), former, property.json()));
+            }
+        }
+        old.forEach((name, former) -> values.add(new ValueChange(name, former, null)));
+        values.sort(Comparator.comparing(ValueChange::name));
+        return List.copyOf(values);
     }
 
     public List<String> added() {

@@ -24,8 +24,14 @@ public final class PropertyNames {
     /** The keys of a path that is relative to its layer. */
     public static List<String> keys(String path) {
         List<String> keys = new ArrayList<>(4);
-        for (String segment : path.split("/", -1)) {
-            keys.add(segment.replace("~1", "/").replace("~0", "~"));
+        for (int start = 0, end; start <= path.length(); start = end + 1) {
+            end = path.indexOf('/', start);
+            end = end < 0 ? path.length() : end;
+            String segment = path.substring(start, end);
+            keys.add(
+                    segment.indexOf('~') < 0
+                            ? segment
+                            : segment.replace("~1", "/").replace("~0", "~"));
         }
         return keys;
     }

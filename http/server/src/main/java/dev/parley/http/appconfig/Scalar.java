@@ -10,6 +10,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 public record Scalar(String name, JsonNode value, String path) {
     /** A string without its quotes, and any other value as JSON. */
     public String text() {
-        return value.isTextual() ? value.textValue() : value.toString();
+        return value.isTextual() || value.isIntegralNumber() || value.isBoolean() ? value.asText() : value.toString();
     }
 }

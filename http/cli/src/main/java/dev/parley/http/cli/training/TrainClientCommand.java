@@ -3,6 +3,10 @@ package dev.parley.http.cli.training;
 import dev.parley.http.cli.shared.terminal.BaseCommand;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.FileFailure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.ToIntFunction;
 import picocli.CommandLine.Command;
@@ -22,8 +26,8 @@ public final class TrainClientCommand extends BaseCommand implements Runnable {
             "kv put train/b 2 --ttl 1h --json",
             "kv ls train/ --output table",
             "kv del train/a",
-            "config set train/pool 50",
-            "config get train/pool",
+            "config set train/prod/pool 50",
+            "config get train/prod/pool",
             "config list train/",
             "status");
 
@@ -40,10 +44,23 @@ public final class TrainClientCommand extends BaseCommand implements Runnable {
             throw new CommandFailure(
                     ExitCode.USAGE, "train-client writes to its node, so only parley train may run it");
         }
-        for (String command : COMMANDS) {
-            if (commandLine.applyAsInt(List.of(command.split(" "))) != ExitCode.OK) {
-                throw new CommandFailure(ExitCode.FAILED, "the training run failed at the command: parley " + command);
+        COMMANDS.forEach(command -> run(List.of(command.split(" "))));
+        try {
+            Path file = Files.writeString(Files.createTempFile("parley-training", ".yml"), "pool: 20\ndb: {url: a}\n");
+            try {
+                run(List.of("config", "plan", "--to", "train/prod/", file.toString()));
+            } finally {
+                Files.delete(file);
             }
+        } catch (IOException failure) {
+            throw new CommandFailure(ExitCode.FAILED, "cannot write a file to plan: " + FileFailure.sentence(failure));
+        }
+    }
+
+    private void run(List<String> command) {
+        if (commandLine.applyAsInt(command) != ExitCode.OK) {
+            throw new CommandFailure(
+                    ExitCode.FAILED, "the training run failed at the command: parley " + String.join(" ", command));
         }
     }
 }
