@@ -122,10 +122,7 @@ public final class ConfigDeleteCommand extends AskingCommand {
         Optional<ChangePlan> plan =
                 touchesLayer ? ChangePlan.requestIfSupported(this, url -> post(url, release)) : Optional.empty();
         plan.ifPresent(shown -> shown.warnings().forEach(warning -> note("warning: " + warning)));
-        if (change.isReview()) {
-            return;
-        }
-        if (isPrefix) {
+        if (isPrefix && !change.isReview()) {
             confirmation.require(terminal, () -> question(paths));
         } else {
             plan.filter(ChangePlan::isDestructive)

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.api.overview.PipelineWrites;
 import dev.parley.http.cli.shared.client.ChangeOptions;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.Confirmation;
 import dev.parley.http.cli.shared.terminal.FreeText;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -20,6 +21,9 @@ import picocli.CommandLine.Option;
 public final class ApplyCommand extends FilesCommand {
     @Mixin
     ChangeOptions change = new ChangeOptions();
+
+    @Mixin
+    Confirmation confirmation = new Confirmation();
 
     @Option(
             names = "--if-revision",
@@ -60,6 +64,9 @@ public final class ApplyCommand extends FilesCommand {
     }
 
     private void publish(ObjectNode body, FilePlan plan) {
+        if (isDestructive()) {
+            confirmation.require(terminal, () -> text(plan) + "\nMake these changes?");
+        }
         ObjectNode result = (ObjectNode)
                 change.send(this, change.url(), url -> send(url, body, plan)).json();
         print(withPlan(result, plan), change.result(result));

@@ -226,6 +226,11 @@ abstract class FilesCommand extends AskingCommand {
                 .forEach(this::note);
     }
 
+    /** Whether the last dry run has found that the change empties a layer or deletes a secret. */
+    final boolean isDestructive() {
+        return effect.isDestructive();
+    }
+
     final String text(FilePlan plan) {
         return PlanReport.text(plan, effect);
     }

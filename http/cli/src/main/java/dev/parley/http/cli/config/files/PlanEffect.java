@@ -30,10 +30,13 @@ import java.util.stream.Stream;
  *
  * @param json missing if nothing changes, or if the node runs a former release
  * @param targets empty unless the change is to be rolled out
+ * @param planWarnings the warnings about the change as a whole
  */
-public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets targets) {
-    public static final PlanEffect UNKNOWN = new PlanEffect(MissingNode.getInstance(), List.of(), Targets.NONE);
+public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets targets, JsonNode planWarnings) {
+    public static final PlanEffect UNKNOWN =
+            new PlanEffect(MissingNode.getInstance(), List.of(), Targets.NONE, MissingNode.getInstance());
 
+    private static final Set<String> LOSSES = Set.of("empties-layer", "deletes-secret");
     private static final int NAMES_SHOWN_MAX = 5;
     private static final int VALUES_SHOWN_MAX = 50;
 
@@ -68,12 +71,20 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
                         .valueStream()
                         .map(obstacle -> Obstacle.read(command, obstacle))
                         .toList(),
-                Targets.of(plan));
+                Targets.of(plan),
+                plan.path("warnings"));
     }
 
     /** Whether the request for a plan failed because the node runs an older version. */
     public static boolean isUnsupported(CommandFailure failure) {
         return failure.type().equals("no-such-route");
+    }
+
+    /** Whether the change empties a layer or deletes a secret, which a user at a terminal must confirm. */
+    public boolean isDestructive() {
+        return planWarnings
+                .valueStream()
+                .anyMatch(warning -> LOSSES.contains(warning.path("type").asText()));
     }
 
     public boolean needsRollout() {
@@ -82,7 +93,7 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
 
     /** The same effect for a change that reaches all instances at once, and therefore has no canaries. */
     public PlanEffect withoutTargets() {
-        return new PlanEffect(json, obstacles, Targets.NONE);
+        return new PlanEffect(json, obstacles, Targets.NONE, planWarnings);
     }
 
     public void addTo(ObjectNode plan) {
@@ -191,6 +202,7 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
     public List<String> warnings() {
         Set<String> problems = new HashSet<>();
         Set<String> warnings = new LinkedHashSet<>();
+        planWarnings.forEach(warning -> warnings.add(warning.path("message").asText()));
         for (JsonNode affected : json.path("affected")) {
             for (JsonNode problem : affected.path("problems")) {
                 if (problems.add(problem.asText())) {
@@ -209,7 +221,7 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
         return application + ", profile " + profile + ", cannot be delivered as variables: " + problem;
     }
 
-    public static String printable(String warning) {
+    static String printable(String warning) {
         return warning.replaceAll("\\p{Cc}", "?");
     }
 

@@ -14,14 +14,12 @@ import dev.parley.http.cli.shared.terminal.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** What a change will do, as a node has planned it. The command line only shows a plan, and sends its release back. */
 public record ChangePlan(JsonNode json, PlanEffect effect) {
     private static final String URL = "/v1/config-plans";
-    private static final Set<String> LOSSES = Set.of("empties-layer", "deletes-secret");
 
     /** @throws CommandFailure if the node refuses the change, or is too old to plan it */
     public static ChangePlan request(AskingCommand command, ObjectNode intent) {
@@ -76,24 +74,12 @@ public record ChangePlan(JsonNode json, PlanEffect effect) {
         return json.path("comment").asText();
     }
 
-    /** Whether the change empties a layer or deletes a secret, which a user at a terminal must confirm. */
     public boolean isDestructive() {
-        return json.path("warnings")
-                .valueStream()
-                .anyMatch(warning -> LOSSES.contains(warning.path("type").asText()));
+        return effect.isDestructive();
     }
 
     public List<String> warnings() {
-        return Stream.concat(warningsOf(json).stream(), effect.warnings().stream())
-                .toList();
-    }
-
-    /** The messages in the member {@code warnings} of a node's response. */
-    public static List<String> warningsOf(JsonNode response) {
-        return response.path("warnings")
-                .valueStream()
-                .map(warning -> PlanEffect.printable(warning.path("message").asText()))
-                .toList();
+        return effect.warnings();
     }
 
     /** What each affected application gets before and after the change. */

@@ -2,6 +2,7 @@ package dev.parley.http.cli.config.release;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.config.files.PlanEffect;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
@@ -164,7 +165,7 @@ public final class RollbackCommand extends RevertingCommand {
     }
 
     private void printResult(ObjectNode result, JsonNode revision) {
-        ChangePlan.warningsOf(result).forEach(this::warn);
+        PlanEffect.of(this, result).warnings().forEach(this::warn);
         List<RolloutInRange> rollouts = RolloutInRange.allOf(result);
         remindOf(rollouts);
         rollouts.stream().filter(RolloutInRange::isAborted).forEach(rollout -> note("aborted " + rollout.title()));

@@ -198,6 +198,7 @@ final class ConfigFilesCommandTest {
         List<String> warnings = config("apply", directory.toString(), "--profiles", "prod")
                 .err()
                 .lines()
+                .filter(line -> !line.startsWith("warning: the change "))
                 .toList();
         assertEquals(3, warnings.size(), warnings::toString);
         assertEquals(

@@ -143,6 +143,17 @@ final class GoingBackCommandsTest {
     }
 
     @Test
+    void pruningAsksAtATerminalBeforeItEmptiesALayer() throws IOException {
+        admin("config set shop/live/pool 20");
+        Path files = Files.createDirectory(directory.resolve("files"));
+        Files.writeString(files.resolve("shop-test.yml"), "pool: 1");
+        String apply = "config apply --prune-layers --profiles live,test " + files;
+
+        node.runAtTerminal("dev", apply, "\n").assertFails(ExitCode.FAILED, "canceled");
+        assertNotes("dev", apply, "deletes every entry of shop/live/");
+    }
+
+    @Test
     void aRollbackThatLosesNothingDoesNotAskAndNamesWhatItDeletes() {
         String good = admin("config set shop/live/pool 20");
         admin("config set shop/live/added 1");
