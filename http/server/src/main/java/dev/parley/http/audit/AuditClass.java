@@ -11,10 +11,12 @@ public enum AuditClass {
     /** Users, roles and tokens. Changes are recorded even while access control is off. */
     ACCESS,
     /** Reads that can disclose a secret. A disclosure is recorded even while access control is off. */
-    SECRETS;
+    SECRETS,
+    /** Requests that change nothing although they have a body. They are recorded like reads of secrets. */
+    PLANS;
 
     /** Whether a request needs an audit trail although access control is off. */
     public boolean isAlwaysTraced(boolean changes) {
-        return this == SECRETS || (this == ACCESS && changes);
+        return this == SECRETS || this == PLANS || (this == ACCESS && changes);
     }
 }

@@ -23,8 +23,8 @@ public enum AuditLevel {
     boolean covers(AuditClass subject, boolean writes) {
         return subject != AuditClass.NONE
                 && switch (this) {
-                    case CHANGES -> writes && subject != AuditClass.DATA;
-                    case WRITES -> writes;
+                    case CHANGES -> writes && subject != AuditClass.DATA && subject != AuditClass.PLANS;
+                    case WRITES -> writes && subject != AuditClass.PLANS;
                     case ALL -> true;
                 };
     }

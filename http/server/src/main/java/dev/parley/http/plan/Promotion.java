@@ -170,6 +170,7 @@ public final class Promotion {
                 remaining.add(new Remaining(difference(setting, counterparts), reason.get()));
             } else {
                 requireStillSealed(setting, counterparts);
+                requireOneValue(setting);
                 editor.assign(
                         resealed(setting, resealer), target.containsKey(setting.name()), distinctSpellings(setting));
                 promoted.add(difference(setting, counterparts));
@@ -258,6 +259,22 @@ public final class Promotion {
                     PlanRefusal.Reason.WOULD_UNSEAL,
                     "The value " + setting.name() + " is a secret in " + profileOf(targetLayer) + " but plain text in "
                             + profileOf(sourceLayer) + ". Store the new value as a secret instead.");
+        }
+    }
+
+    /** A source layer that contradicts itself must not pass that on to a target that works. */
+    private void requireOneValue(NamedSetting setting) {
+        Set<String> distinct = distinctSpellings(setting);
+        for (NamedSetting other : sourceSpellings.named(setting.name())) {
+            if (other.rank() == setting.rank()
+                    && isSelected(other)
+                    && !distinct.contains(other.name())
+                    && !hasValueOf(other, setting)) {
+                throw new PlanRefusal(
+                        PlanRefusal.Reason.PATH_CONFLICT,
+                        "The layer " + setting.layer() + " gives different values to " + setting.name() + " and "
+                                + other.name() + ", which are one setting for programs. Promote only one of them.");
+            }
         }
     }
 

@@ -61,10 +61,9 @@ public final class ConfigPlanResource implements Resource {
         this.secrets = secrets;
     }
 
-    /** The route is audited for its secrets, which a promotion or a rename seals for another layer. */
     @Override
     public List<Route> routes() {
-        return List.of(Route.conditional("/v1/config-plans", RouteRights.ANY_USER, AuditClass.SECRETS)
+        return List.of(Route.conditional("/v1/config-plans", RouteRights.ANY_USER, AuditClass.PLANS)
                 .post(this::plan));
     }
 

@@ -87,6 +87,16 @@ final class SpellingCommandsTest {
     }
 
     @Test
+    void aSourceThatGivesOneNameTwoValuesIsNotCopiedAsAWhole() throws IOException {
+        admin("config set shop/test/DB_POOL 1");
+        node.server().put("/v1/config/shop/test/db/pool", "2", node.header("dev"));
+
+        node.run("dev", PROMOTE + "--all").assertFails(ExitCode.FAILED, "Promote only one of them");
+        admin(PROMOTE + "db.pool");
+        assertEquals("{\"db/pool\":2}", stored());
+    }
+
+    @Test
     void aPromotionAlsoStoresTheNameThatAWeakerLayerDefines() {
         Stream.of("_base/db/pool 1", "test/db/pool 5", "live/DB_POOL 50")
                 .forEach(entry -> admin("config set shop/" + entry));
