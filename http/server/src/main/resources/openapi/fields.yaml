@@ -1007,7 +1007,7 @@ schemas:
   TokenWish:
     user: The user whom the token identifies; the default is the caller
     ttl: How long the token is valid
-  NewToken:
+  IssuedToken:
     id: The id of the token
     user: The user whom the token identifies
     token: The token itself, which no other response contains
@@ -1033,7 +1033,7 @@ schemas:
   SessionRequest:
     attempt: The secret from the beginning of the sign-in
     response: The fragment of the URL to which the callback redirected
-  NewSession:
+  StartedSession:
     id: The id of the token
     user: The name of the signed-in user
     roles: The roles that the person's groups grant

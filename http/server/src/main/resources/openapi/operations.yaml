@@ -116,7 +116,7 @@ configuration:
   GET /v1/config-apps:
     {id: listApplications, does: List the applications and their profiles, query: [read], 200: ApplicationList}
   GET /v1/config-apps/<application>:
-    {id: getApplicationConfig, does: Read the merged layers of an application, needs: "Each layer with entries needs `read config`, and decrypting its secrets needs `read secret`.", ask: "/v1/config-apps/orders?profiles=prod", query: [profiles, as, secrets, client, revision, read], headers: [Parley-Client, Parley-Session, Parley-Verdict, Parley-Running, Parley-Reason, Parley-Overrides, Parley-Uses, Parley-Snapshot, If-None-Match, Prefer], answer headers: [ETag, Parley-Stable, Parley-Rollouts, Preference-Applied], 200: {application/json: ConfigValues, application/yaml: text, text/plain: text}, 304: none}
+    {id: getApplicationConfig, does: Read the merged layers of an application, needs: "Each layer with entries needs `read config`, and decrypting its secrets needs `read secret`.", ask: "/v1/config-apps/orders?profiles=prod", query: [profiles, as, secrets, client, revision, read], headers: [Parley-Client, Parley-Session, Parley-Verdict, Parley-Running, Parley-Reason, Parley-Overrides, Parley-Uses, Parley-Snapshot, If-None-Match, Prefer], answer headers: [ETag, Parley-Stable, Parley-Missing, Parley-Rollouts, Preference-Applied], 200: {application/json: ConfigValues, application/yaml: text, text/plain: text}, 304: none}
   GET /spring/<file>:
     {id: getSpringFile, does: "Read an application's merged layers as one YAML, properties or JSON file", needs: "Each layer with entries needs `read config`, and decrypting its secrets needs `read secret`.", ask: /spring/orders-prod.yml, headers: [Parley-Client, X-Config-Token, If-None-Match, Prefer], answer headers: [ETag, Preference-Applied, Parley-Consistency, Age], 200: {application/json: ConfigValues, text/plain: text}, 304: none}
   GET /spring/<application>/<profiles>:
@@ -392,7 +392,7 @@ access:
   GET /v1/access/users:
     {id: listUsers, does: List the users, query: [read], 200: UserList}
   POST /v1/access/tokens:
-    {id: makeToken, does: Create a token, needs: "Creating a token for another user needs `manage access` on that user.", query: [timeout], body: TokenWish, example: {user: orders, ttl: 720h}, 201: NewToken}
+    {id: makeToken, does: Create a token, needs: "Creating a token for another user needs `manage access` on that user.", query: [timeout], body: TokenWish, example: {user: orders, ttl: 720h}, 201: IssuedToken}
   GET /v1/access/tokens:
     {id: listTokens, does: List the tokens, query: [read], 200: TokenList}
   DELETE /v1/access/tokens/<id>:
@@ -404,7 +404,7 @@ access:
   GET /v1/access/sign-in/<name>/callback:
     {id: returnFromIssuer, does: Pass an issuer's response on to the console, ask: /v1/access/sign-in/corp/callback, 302: none}
   POST /v1/access/sessions:
-    {id: finishSignIn, does: Finish a sign-in, query: [timeout], body: SessionRequest, example: {attempt: Y29ycA.c2ln, response: "callback=corp&code=1&state=2"}, 201: NewSession}
+    {id: finishSignIn, does: Finish a sign-in, query: [timeout], body: SessionRequest, example: {attempt: Y29ycA.c2ln, response: "callback=corp&code=1&state=2"}, 201: StartedSession}
   POST /v1/access/tickets:
     {id: makeTicket, does: Create a short-lived ticket with which a browser can open a stream, 201: Ticket}
   GET /v1/access/check:

@@ -122,6 +122,7 @@ answer headers:
   Parley-Root: [text, The root hash of the ledger's Merkle tree]
   Parley-Version: [integer, The number of puts since the object was created]
   (Parley-Filtered): [boolean, "With readable, true if the user may not read the whole range"]
+  (Parley-Missing): [text, "What has no entries, separated by commas: application, and profile:<name> for each such profile"]
   (Parley-Stable): [boolean, "With Parley-Verdict, true if the values contain nothing of an unfinished roll-out and may be cached"]
   (Parley-Rollouts): [text, "With Parley-Session, the ids of the roll-outs whose values the response contains, or none"]
   (Preference-Applied): [text, The wait time that the node accepted from the Prefer header]
@@ -349,7 +350,7 @@ schemas:
   IssuerList: {issuers: [Issuer], revision: integer}
   UserList: {users: [User], revision: integer}
   TokenWish: {(user): text, (ttl): duration}
-  NewToken: {id: text, user: text, token: text, expires_at: time or null, revision: integer}
+  IssuedToken: {id: text, user: text, token: text, expires_at: time or null, revision: integer}
   Token: {name: text, user: text, expires_at: time or null, revision: integer}
   TokenList: {tokens: [Token], revision: integer}
   SignInIssuer: {name: text, (console_url): text}
@@ -357,7 +358,7 @@ schemas:
   SignInRequest: {console_url: text, (terminal): boolean}
   SignInAttempt: {url: text, attempt: text}
   SessionRequest: {attempt: text, response: text}
-  NewSession: {id: text, user: text, roles: [text], token: text, expires_at: time, revision: integer}
+  StartedSession: {id: text, user: text, roles: [text], token: text, expires_at: time, revision: integer}
   Ticket: {ticket: text, ttl: duration}
   Permitted: {allowed: boolean, (missing): text, roles: [text]}
   Refusal: {user: text, missing: text, times: integer}

@@ -7,6 +7,7 @@ import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
 import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.appconfig.LayerStack;
 import dev.parley.http.appconfig.MergedConfig;
 import dev.parley.http.appconfig.ProgramForm;
 import dev.parley.http.appconfig.Property;
@@ -16,6 +17,8 @@ import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ResourceNames;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -50,11 +53,29 @@ public final class ConfigAppResource implements Resource {
                 params.text("profiles").orElse(LayerNames.DEFAULT), why -> Problem.parameter("profiles", why));
         var query = new ApplicationReads.Query(List.of(application), profiles, opensSecrets(params));
         String form = params.text("as").orElse("flat");
-        return applications.start(
-                request,
-                params,
-                query,
-                isBinding(request, params, form) ? ConfigAppResource::treeForBinding : form(form));
+        Function<ApplicationLayers, Answer> response =
+                isBinding(request, params, form) ? ConfigAppResource::treeForBinding : form(form);
+        return applications.start(request, params, query, layers -> {
+            List<String> missing = missing(layers.stack(), application, profiles);
+            Answer answer = response.apply(layers);
+            return missing.isEmpty() ? answer : answer.header("Parley-Missing", String.join(", ", missing));
+        });
+    }
+
+    /** A mistyped name has no layers, and would silently give a program the shared or the base values. */
+    private static List<String> missing(LayerStack stack, String application, List<String> profiles) {
+        List<String> missing = new ArrayList<>(0);
+        if (stack.layers().stream().noneMatch(layer -> layer.prefix().startsWith(application + "/"))) {
+            missing.add("application");
+        }
+        for (String profile : new LinkedHashSet<>(profiles)) {
+            if (!profile.equals(LayerNames.DEFAULT)
+                    && !profile.equals(LayerNames.BASE)
+                    && stack.layers().stream().noneMatch(layer -> layer.prefix().endsWith("/" + profile + "/"))) {
+                missing.add("profile:" + profile);
+            }
+        }
+        return missing;
     }
 
     /**

@@ -13,6 +13,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -45,6 +46,23 @@ class ConfigAppResourceTest {
 
     private String knowing(String target, String... headers) {
         return "If-None-Match: " + server.get(target, headers).header("ETag").orElseThrow();
+    }
+
+    @Test
+    void aResponseNamesTheApplicationAndTheProfilesThatHaveNoEntries() {
+        set("application/eu/region", "1");
+        set("orders-api/prod/other", "1");
+        assertEquals(
+                Optional.of("application, profile:prod"),
+                server.get(PROD + ",eu,default").header("Parley-Missing"));
+
+        set("orders/_base/pool", "1");
+        assertEquals(
+                Optional.of("profile:prod"),
+                server.get(PROD, CANARY, "Parley-Session: s", "Parley-Verdict: trying")
+                        .header("Parley-Missing"));
+        set("orders/prod/pool", "2");
+        assertEquals(Optional.empty(), server.get(PROD + ",eu").header("Parley-Missing"));
     }
 
     @Test

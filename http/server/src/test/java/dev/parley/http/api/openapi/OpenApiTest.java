@@ -144,6 +144,14 @@ class OpenApiTest {
         assertEquals(routes().size(), operations);
     }
 
+    /** A generated Go client names the constructor of the schema X "NewX". */
+    @Test
+    void noSchemaHasTheNameOfAnotherOnesConstructor() {
+        JsonNode schemas = document.at("/components/schemas");
+        assertFalse(schemas.isEmpty());
+        schemas.fieldNames().forEachRemaining(name -> assertFalse(schemas.has("New" + name), name));
+    }
+
     @Test
     void theDocumentIsWhole() {
         assertEquals("3.1.0", document.get("openapi").asText());

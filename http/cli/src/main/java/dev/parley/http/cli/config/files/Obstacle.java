@@ -52,10 +52,10 @@ public record Obstacle(String type, String path, SuggestedStages stages) {
                 shown + " is protected, so this change must be rolled out in stages, such as " + stages.options()
                         + (stages.areDefault() ? ", which is the default with --review" : "");
             case "permission-denied" ->
-                "you may not change " + shown + "; you need the permission \"write config\" on it"
+                "you may not change " + shown + "; you need the permission "
                         + (ApplicationSchemas.describedBy(Key.of(path)).isPresent()
-                                ? ", and \"manage config\" on its application"
-                                : "");
+                                ? "\"write schema\" on its application"
+                                : "\"write config\" on it");
             default -> "the change of " + shown + " would be refused (" + type + ")";
         };
     }
