@@ -4,7 +4,6 @@ import dev.parley.http.cli.config.files.ApplyCommand;
 import dev.parley.http.cli.config.files.ConfigExportCommand;
 import dev.parley.http.cli.config.files.PlanCommand;
 import dev.parley.http.cli.config.protection.ProtectionCommands;
-import dev.parley.http.cli.config.protection.ReviewCommands;
 import dev.parley.http.cli.config.release.ConfigHistoryCommand;
 import dev.parley.http.cli.config.release.PromoteCommand;
 import dev.parley.http.cli.config.release.RollbackCommand;

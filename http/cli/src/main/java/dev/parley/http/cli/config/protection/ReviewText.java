@@ -54,7 +54,7 @@ public final class ReviewText {
      * Copies the items of a list. The state "applied" would tell people that a reverted change is in force, so it becomes "reverted". The
      * field {@code changes} names both the paths and the schemas.
      */
-    static JsonNode forPeople(JsonNode reviews) {
+    public static JsonNode forPeople(JsonNode reviews) {
         JsonNode copies = reviews.deepCopy();
         for (JsonNode copy : copies) {
             if (isReverted(copy)) {
@@ -69,7 +69,7 @@ public final class ReviewText {
         return copies;
     }
 
-    static String line(JsonNode review) {
+    public static String line(JsonNode review) {
         int omitted = review.path("count").asInt() - review.path("paths").size();
         return review.path("id").asText() + "  " + review.path("state").asText()
                 + optional("  by ", review.path("author"))
@@ -101,7 +101,7 @@ public final class ReviewText {
                 .collect(Collectors.joining(", "));
     }
 
-    static String status(JsonNode review) {
+    public static String status(JsonNode review) {
         String state = review.path("state").asText();
         String outcome =
                 switch (state) {
@@ -119,7 +119,8 @@ public final class ReviewText {
         return "review " + review.path("id").asText() + " " + outcome + optional(": ", review.path("reason"));
     }
 
-    static String details(JsonNode review) {
+    /** @param effect the lines that say what the affected services get */
+    public static String details(JsonNode review, List<String> effect) {
         List<String> lines = new ArrayList<>();
         lines.add(status(review));
         lines.add("requested by " + review.path("author").asText() + " at "
@@ -143,6 +144,7 @@ public final class ReviewText {
         if (isReverted(review) && review.path("schemas").valueStream().anyMatch(schema -> !schema.has("delete"))) {
             lines.add("the schemas that the review attached are still in force");
         }
+        lines.addAll(effect);
         boolean isOpen = review.path("state").asText().equals("open");
         Targets.of(review)
                 .untriedInFull()

@@ -89,6 +89,32 @@ final class ProtectionCommandsTest {
     }
 
     @Test
+    void anApproverSeesWhatAServiceFallsBackToAndIsAskedBeforeALayerIsEmptied() throws IOException {
+        node.output("admin", "config set orders/_base/pool 5 --emergency setup");
+        String id = node.output("dev", "config delete orders/prod/pool --review");
+        assertContains("  orders (prod)\n    ~ pool  20 -> 5\n", node.output("lead", "config review show " + id));
+
+        node.addLimitedUser("narrow", "read config orders/prod/*");
+        String partial = node.output("narrow", "config review show " + id);
+        assertContains("not examined", partial);
+        assertFalse(partial.contains("-> 5"), partial);
+
+        CommandRun declined = node.runAtTerminal("lead", "config review approve " + id, "n\n");
+        assertEquals(ExitCode.FAILED, declined.exitCode());
+        assertContains("20 -> 5", declined.errors());
+        assertContains("deletes every entry of orders/prod/", notes("lead", "config review approve " + id));
+        assertEquals("{\"pool\":5}", canaryValues());
+    }
+
+    @Test
+    void aReviewIsShownByANodeThatCannotPlan() throws IOException {
+        String review = "{\"id\":\"7\",\"state\":\"open\",\"changes\":[{\"path\":\"a\",\"value\":1}]}";
+        try (var older = new CannedNode(Map.of("/v1/config-reviews", review))) {
+            assertContains("+ a  1", older.run("config review show 7").output());
+        }
+    }
+
+    @Test
     void aReviewSaysThatItsRolloutWasReverted() {
         String id = node.output("dev", "config set orders/prod/pool 30 --review --stage zone=a:1h");
         String rollout = node.output("lead", "config review approve " + id).replaceFirst(".* ", "");

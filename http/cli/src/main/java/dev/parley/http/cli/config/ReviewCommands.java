@@ -1,14 +1,25 @@
-package dev.parley.http.cli.config.protection;
+package dev.parley.http.cli.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.config.files.Obstacle;
+import dev.parley.http.cli.config.protection.ReviewText;
+import dev.parley.http.cli.config.release.ChangePlan;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.output.Listing;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
+import dev.parley.http.cli.shared.terminal.Confirmation;
+import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FreeText;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -30,6 +41,35 @@ public final class ReviewCommands {
 
     private static String path(String id) {
         return REVIEWS + "/" + Endpoint.encodeName(id);
+    }
+
+    /** Empty if the review is closed, if the user may not read its values, or if the node is too old or too busy to plan it. */
+    private static Optional<ChangePlan> plan(AskingCommand command, String id) {
+        ObjectNode intent = Endpoint.JSON.createObjectNode().put("review", id);
+        try {
+            return ChangePlan.requestIfSupported(command, url -> command.post(url, intent));
+        } catch (CommandFailure failure) {
+            if (failure.status() == 0 && failure.exitCode() == ExitCode.UNAVAILABLE) {
+                throw failure;
+            }
+            if (failure.status() / 100 != 4) {
+                command.note("warning: cannot show the effect on applications: " + failure.getMessage());
+            }
+            return Optional.empty();
+        }
+    }
+
+    private static List<String> effect(ChangePlan plan) {
+        return Stream.of(
+                        plan.effectLines().stream(),
+                        plan.effect().obstacles().stream().map(Obstacle::sentence),
+                        warnings(plan))
+                .flatMap(lines -> lines)
+                .toList();
+    }
+
+    private static Stream<String> warnings(ChangePlan plan) {
+        return plan.warnings().stream().map(warning -> "warning: " + warning);
     }
 
     @Command(name = "list", aliases = "ls", description = "Lists the reviews that you may read, newest first.")
@@ -60,7 +100,7 @@ public final class ReviewCommands {
             name = "show",
             aliases = "get",
             description =
-                    "Shows a review, with the old and new values, any roll-out stages, and the untried targets that an approval accepts.")
+                    "Shows a review, with the old and new values, what each affected service gets, any roll-out stages, and the untried targets that an approval accepts.")
     static final class Show extends AskingCommand {
         @Parameters(paramLabel = "<id>", description = "The id of the review.")
         String id = "";
@@ -68,7 +108,13 @@ public final class ReviewCommands {
         @Override
         public void run() {
             NodeAnswer review = get(path(id));
-            print(review, ReviewText.details(review.json()));
+            boolean hasEffect = !form.isJson()
+                    && !review.json().path("changes").isEmpty()
+                    && List.of("open", "outdated", "submitted")
+                            .contains(review.json().path("state").asText());
+            List<String> effect =
+                    hasEffect ? plan(this, id).map(ReviewCommands::effect).orElse(List.of()) : List.of();
+            print(review, ReviewText.details(review.json(), effect));
         }
     }
 
@@ -79,9 +125,18 @@ public final class ReviewCommands {
         @Parameters(paramLabel = "<id>", description = "The id of the review.")
         String id = "";
 
+        @Mixin
+        Confirmation confirmation = new Confirmation();
+
         @Override
         public void run() {
+            Optional<ChangePlan> plan = plan(this, id);
+            plan.filter(ChangePlan::isDestructive)
+                    .ifPresent(shown -> confirmation.require(
+                            terminal,
+                            () -> ReviewText.details(get(path(id)).json(), effect(shown)) + "\nApprove this review?"));
             NodeAnswer review = post(path(id) + ":approve");
+            plan.stream().flatMap(ReviewCommands::warnings).forEach(this::note);
             print(review, ReviewText.status(review.json()));
         }
     }
