@@ -38,7 +38,9 @@ export function parseJson(text, onDuplicate = () => {}) {
   return valueOf(next());
 }
 
+/** Also takes plain objects, so that a request can be built around such values. */
 export function toJson(value) {
+  if (value?.constructor === Object) return toJson(new Map(Object.entries(value).filter(([, member]) => member !== undefined)));
   if (value instanceof Decimal) return value.text;
   if (value instanceof Map) return `{${[...value].map(([key, member]) => `${JSON.stringify(key)}:${toJson(member)}`).join(',')}}`;
   return Array.isArray(value) ? `[${value.map(toJson).join(',')}]` : JSON.stringify(value);

@@ -50,7 +50,11 @@ function covers(verb, kind, wanted) {
 }
 
 /** Whether the user has the permission for one name. */
-export const may = (verb, kind, name) => covers(verb, kind, single(bytesOf(name)));
+export function may(verb, kind, name) {
+  // The permission for an application's schemas includes the entry that holds its own schema.
+  const [, application] = (verb === 'write' && kind === 'config' && /^([A-Za-z\d][\w.-]*\/)_schema$/.exec(name)) || [];
+  return covers(verb, kind, single(bytesOf(name))) || (application !== undefined && mayAll('write', 'schema', application));
+}
 
 /** Whether the user has the permission for all names with the prefix. */
 export const mayAll = (verb, kind, prefix = '') => covers(verb, kind, below(bytesOf(prefix)));

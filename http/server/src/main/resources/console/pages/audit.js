@@ -12,7 +12,7 @@ const COLUMNS = [
   { name: 'Time', cell: ({ time }) => h('time', { datetime: time, title: time }, moment(time)) },
   { name: 'Node', cell: ({ node }) => node },
   { name: 'User', cell: ({ user, address }) => address !== undefined && [user ? h('strong', user) : h('span.soft', 'Anonymous'), h('div.soft', address)] },
-  { name: 'Request', kind: 'wide', cell: (entry) => [sentenceOf(entry), entry.method && h('div.soft.mono', { title: `Request ID ${entry.request_id}` }, `${entry.method} ${entry.route}`)] },
+  { name: 'Request', kind: 'wide', cell: (entry) => [sentenceOf(entry), entry.comment && h('div', `Comment: ${entry.comment}`), entry.method && h('div.soft.mono', { title: `Request ID ${entry.request_id}` }, `${entry.method} ${entry.route}`)] },
   { name: 'Result', cell: ({ status }) => status && badge(`${status} ${resultOf(status)[0]}`, resultOf(status)[1]) },
 ];
 

@@ -63,8 +63,8 @@ async function edit(role) {
     action: role.name ? 'Save' : 'Create',
     body: [!role.name && field('Name', name), field('Permissions', text,
       'Write one permission per line: a verb (read, write or manage), a kind, and a name, a prefix or *. No verb implies another. '
-      + 'The kinds are key, config, secret, lock, process, ledger, channel, group, chat, hook, access and cluster, which takes no name. '
-      + 'To limit config or secret to one environment, append its name: write config@staging *')],
+      + 'The kinds are key, config, secret, schema, incident, lock, process, ledger, channel, group, chat, hook, access and cluster, which takes no name. '
+      + 'To limit config, secret or incident to one environment, append its name: write config@staging *')],
     act: save,
   });
   if (done) toast(`Saved the role ${chosenName()}`);
@@ -73,7 +73,7 @@ async function edit(role) {
 async function remove({ name, revision }) {
   const done = await confirm({
     title: `Delete the role ${name}?`,
-    text: 'The role and its list of permissions are deleted. A role cannot be deleted while a user has it.',
+    text: 'The role and its list of permissions are deleted. A role cannot be deleted while a user has it or a protection needs it.',
     action: 'Delete',
     act: () => writeVersion('DELETE', at('/v1/access/roles', name), { what: `The role ${name}`, revision }),
   });

@@ -61,7 +61,8 @@ async function remove({ name, revision }) {
     title: `Delete the user ${name}?`,
     text: 'All tokens of this user are revoked. The user’s hooks and processes stop working until somebody takes them over.',
     action: 'Delete',
-    act: () => writeVersion('DELETE', at('/v1/access/users', name), { what: `The user ${name}`, revision }),
+    act: () => writeVersion('DELETE', at('/v1/access/users', name), { what: `The user ${name}`, revision, headers: { Prefer: 'return=representation' } }),
   });
   if (done) toast(`Deleted the user ${name}`);
+  done?.consequences?.forEach((sentence) => toast(sentence, 'bad'));
 }

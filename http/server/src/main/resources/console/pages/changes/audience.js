@@ -8,9 +8,9 @@ const SERVICES_MAX = 50;
 
 export const labelsOf = (text = '') => text.split(',').map((label) => label.trim()).filter(Boolean);
 
-/** @param effect from `dryRun`. @returns { instances: [{ labels, isConnected }], isComplete } */
-export async function readAudience(changes, effect) {
-  const places = changes.map(({ path }) => layerAt(path));
+/** @param effect of a plan. @returns { instances: [{ labels, isConnected }], isComplete } */
+export async function readAudience(paths, effect) {
+  const places = paths.map(layerAt);
   const layers = new Set(places.map((place) => place?.prefix));
   const readers = [...places.filter((place) => place && place.app !== SHARED), ...(effect?.affected ?? []).map(({ application, profile }) => ({ app: application, profile }))];
   const services = [...Map.groupBy(readers, ({ app }) => app)];

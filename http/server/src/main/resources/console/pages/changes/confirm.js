@@ -1,15 +1,16 @@
-// The confirmation that every change of the configuration passes through. It shows the effect of the change, and publishes it.
+// The confirmation that every change of the configuration passes through. It shows the node's plan, and carries it out.
 import { fill, h } from '../../lib/dom.js';
-import { toJson } from '../../lib/json.js';
+import { sameJson, toJson } from '../../lib/json.js';
 import { ask, button, loading } from '../../lib/parts.js';
-import { may } from '../../lib/permissions.js';
+import { OMITTED } from '../config/cells.js';
 import { obstaclesOf } from '../config/protection.js';
-import { changesSecret, holdsPlaceholder, holdsSecret, isWithheld, looksSecret } from '../config/sealed.js';
+import { changesSecret, holdsPlaceholder, holdsSecret, looksSecret } from '../config/sealed.js';
 import { layerAt, layersAt } from '../config/stored.js';
 import { lastPipelineWrite, pipelineSentence } from '../services/pipeline.js';
 import { deliveryForm } from './delivery.js';
-import { dryRunFailure, effectView, warningNotice } from './effect.js';
-import { dryRun, submit } from './release.js';
+import { planFailure, planView, warningNotice } from './effect.js';
+import { requestPlan } from './plan.js';
+import { abortAll, submit } from './release.js';
 
 const PIPELINE_CHECKS_MAX = 10;
 const OBSTACLES = {
@@ -26,7 +27,7 @@ function explained(problem) {
 
 function secretWarning({ path, before = null, after }) {
   const advice = layerAt(path) ? ' To store a secret, edit the value on the page of its service and choose the type Secret.' : '';
-  if (after === undefined) return null;
+  if (after === undefined || after === OMITTED || before === OMITTED) return null;
   if (holdsPlaceholder(after)) return `${path} would contain the literal text "(sealed)".${advice}`;
   if (holdsSecret(before) && !holdsSecret(after)) return `${path} is a secret, but its new value is plain text and will be readable in the history.`;
   if (looksSecret(path, after)) return `${path} looks like a password or token in plain text.${advice}`;
@@ -43,70 +44,87 @@ export function pipelineNotice(paths) {
   return node;
 }
 
-function verdictOn(obstacles) {
-  if (!obstacles) return h('p.notice', 'The change is valid. The node runs an older version, and cannot tell whether you may publish it.');
+function verdictOn({ release, aborts, obstacles }) {
+  if (!release) return h('p', aborts.length ? 'No stored value needs to change.' : 'There is nothing to publish, because the stored values already match.');
   const denied = obstacles.find(({ type }) => type === 'permission-denied');
   if (denied) {
     const { path } = denied;
-    const missing = path.endsWith('/_schema') && may('write', 'config', path) ? `manage config ${path.split('/')[0]}/*` : `write config ${path}`;
+    const missing = path.endsWith('/_schema') ? `write schema ${path.split('/')[0]}/*` : `write config ${path}`;
     return h('p.notice.bad', `You may not publish this change. You need the permission “${missing}”.`);
   }
   return warningNotice(obstacles.map(({ type, path }) => OBSTACLES[type](layerAt(path)?.prefix.slice(0, -1) ?? path)))
     || h('p.notice.good', 'The dry run passed: the change is valid, and you may publish it.');
 }
 
+/** Extends the condition of a release to the prefixes from which the console has computed the intent. */
+function guarded(release, prefixes, revision) {
+  if (!prefixes.length) return release;
+  return new Map(release).set('unchanged', { prefixes: [...new Set([...prefixes, ...release.get('unchanged')?.get('prefixes') ?? []])], since: revision });
+}
+
 /**
- * @param options.changes as from `changesBetween`
- * @param options.prefixes the change is refused if anything below them has changed after `revision`, or if a condition in `headers` fails
- * @param options.option { label, changes }: a checkbox, and the changes that apply instead if the user selects it
+ * @param options.intent as for `requestPlan`
+ * @param options.prefixes the change is refused if anything below them has changed after `revision`
+ * @param options.headers the condition for a single entry, unless the plan has a condition of its own
+ * @param options.option { label, intent, isUseless(plan) }: a checkbox, and the intent that applies instead if the user selects it
  * @param options.warnings sentences to show above the effect; `details` are nodes to show below it
- * @param options.delivery the initial `comment`, and whether the change is `staged`
- * @returns as `submit`, or undefined if the user cancelled
+ * @param options.delivery whether the change is `staged` at first
+ * @returns as `submit`, or { aborted } if only roll-outs were aborted, or undefined if the user cancelled
  */
-export function confirmChange({ title, app, changes, prefixes = [], revision, headers, option = null, warnings = [], details, delivery = {} }) {
-  const withheld = changes.find(({ after = null }) => isWithheld(after));
-  if (withheld) throw new Error(`The earlier value of ${withheld.path} has since become a secret. Restoring it needs the permission “read secret” for its layer.`);
-  const unchanged = prefixes.length ? { prefixes, since: revision } : undefined;
+export function confirmChange({ title, app, intent, prefixes = [], revision, headers, option = null, warnings = [], details, delivery = {} }) {
   const form = deliveryForm(delivery);
   const preview = h('div.plan');
-  const verdict = h('div', { role: 'status' });
-  const tick = h('input', { type: 'checkbox', onchange: check });
-  const refusals = [];
-  const chosen = () => (tick.checked ? option.changes : changes);
+  const verdict = h('div.plan', { role: 'status' });
+  const tick = h('input', { type: 'checkbox', onchange: () => check() });
+  const choice = h('div', option && h('label.tick', tick, h('span', option.label)));
+  const chosen = () => (tick.checked ? option.intent : intent);
+  let plan = null;
+  let checks = 0;
 
-  async function check() {
-    const checked = chosen();
+  /** @param refusals obstacles that a request has met, and that a plan without its stages may lack */
+  async function check(refusals = []) {
+    const turn = ++checks;
+    plan = null;
     form.setPlan(null);
     fill(verdict);
-    fill(preview, checked.length ? loading('the effect of the change') : h('p', 'There is nothing to publish, because the stored values already match.'));
-    if (!checked.length) return;
-    const { effect, obstacles, problem } = await dryRun(checked, unchanged).catch((failed) => ({ problem: explained(failed) }));
-    if (checked !== chosen()) return;
-    fill(preview, effectView(checked, effect, app));
-    if (problem) {
-      fill(verdict, dryRunFailure(problem, button('Try again', check)));
+    fill(preview, loading('the effect of the change'));
+    const answer = await requestPlan(chosen()).catch((problem) => ({ problem }));
+    if (turn !== checks) return;
+    if (answer.problem) {
+      fill(preview);
+      fill(verdict, planFailure(explained(answer.problem), button('Try again', () => check())));
       return;
     }
-    fill(verdict, verdictOn(obstacles));
-    form.setPlan({ changes: checked, effect, obstacles: obstacles ?? refusals });
+    plan = { ...answer, obstacles: [...new Map([...refusals, ...answer.obstacles].map((obstacle) => [obstacle.type, obstacle])).values()] };
+    if (!tick.checked && option?.isUseless?.(plan)) fill(choice);
+    fill(verdict, verdictOn(plan), pipelineNotice(plan.paths), warningNotice([...plan.entries.map(secretWarning).filter(Boolean), ...warnings]));
+    fill(preview, planView(plan, app));
+    form.setPlan(plan);
+  }
+
+  /** The node plans again after the aborts, and only what the user has seen may be published. */
+  async function abortRollouts(comment) {
+    const shown = plan;
+    await abortAll(shown.aborts, comment).finally(() => check());
+    if (!plan || plan.aborts.length || !sameJson(plan.release?.get('changes'), shown.release?.get('changes'))) {
+      throw new Error('The roll-outs were aborted, but nothing was published, because the plan has changed. Check it again.');
+    }
   }
 
   check();
   return ask({
     title, action: form.action, wide: true,
-    body: [
-      verdict, pipelineNotice(changes.map(({ path }) => path)), warningNotice([...changes.map(secretWarning).filter(Boolean), ...warnings]),
-      option && h('label.tick', tick, h('span', option.label)), preview, details, form.node],
+    body: [verdict, choice, preview, details, form.node],
     async act() {
-      const { fields, ...options } = form.options();
+      const options = form.options();
+      const { aborts } = plan;
+      if (aborts.length) await abortRollouts(options.fields.comment);
+      if (!plan.release) return { aborted: aborts.map(({ id }) => id) };
       try {
-        return await submit(chosen(), { ...options, fields: { ...fields, unchanged }, headers });
+        return await submit(guarded(plan.release, prefixes, revision), { ...options, headers: plan.release.has('unchanged') ? {} : headers });
       } catch (problem) {
-        // A protection or a freeze may have begun since the dry run, and the dry run of an older node reports neither.
-        if (OBSTACLES[problem.type]) {
-          refusals.push(...obstaclesOf(problem));
-          await check();
-        }
+        // A protection or a freeze may have begun since the plan was made.
+        if (OBSTACLES[problem.type]) await check(obstaclesOf(problem));
         throw explained(problem);
       }
     },

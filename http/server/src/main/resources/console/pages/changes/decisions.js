@@ -3,13 +3,13 @@ import { at, fetchRaw, write } from '../../lib/api.js';
 import { h } from '../../lib/dom.js';
 import { ask, button, field, tell, toast } from '../../lib/parts.js';
 import { hasRole, may, userName } from '../../lib/permissions.js';
-import { changesIn, changeTable, pathsText, stageText } from '../config/cells.js';
+import { changesIn, changeTable, pathsText, schemaTable, stageText } from '../config/cells.js';
 import { sendProtected } from '../config/protection.js';
 import { layerAt, SHARED } from '../config/stored.js';
 import { acceptanceField, untriedInReview } from '../config/targets.js';
-import { dryRunFailure, effectTables, effectView, warningNotice } from './effect.js';
+import { effectTables, planFailure, planView, warningNotice } from './effect.js';
 import { estimateEffect } from './estimate.js';
-import { dryRun } from './release.js';
+import { requestPlan } from './plan.js';
 
 const REVIEWS = '/v1/config-reviews';
 const ROLLOUTS = '/v1/config-rollouts';
@@ -21,7 +21,7 @@ const CONSEQUENCES = {
   Abort: 'All instances return to the previous values at once.',
 };
 
-const mayChange = ({ paths }, verb = 'write') => paths.every((path) => may(verb, 'config', path));
+const mayChange = ({ paths, schemas = [] }, verb = 'write') => [...paths, ...schemas.map(({ prefix }) => prefix)].every((path) => may(verb, 'config', path));
 const readText = async (path, params) => (await fetchRaw(path, { params })).text();
 
 /** The buttons that this user may use. @param reload is called when a dialog has closed */
@@ -73,13 +73,16 @@ export function deliveryText({ stages, stop_when: thresholds, healthy }) {
     `The thresholds for stopping are ${thresholds.rejected} for rejections and ${thresholds.silent} for silent instances.`, healthy && [' The health query is ', h('code', healthy), '.']];
 }
 
-async function previewOf(changes) {
-  if (!changes) return warningNotice(['To see the values, you need the permission “read config” on all paths of the review.']);
+/** What approving an open or outdated review would do. @param json the review as text */
+export async function reviewPreview(json) {
+  const changes = changesIn(json, 'current');
+  if (!changes) return [warningNotice(['To see the values, you need the permission “read config” on all paths of the review.']), schemaTable(json)];
   try {
-    const { effect, obstacles = [] } = await dryRun(changes);
-    return [effectView(changes, effect), warningNotice(obstacles.filter(({ type }) => type === 'frozen').map(({ path }) => `${path} is frozen, so the last approval will fail until the freeze ends.`))];
+    const plan = await requestPlan({ review: JSON.parse(json).id });
+    const freezes = plan.obstacles.filter(({ type }) => type === 'frozen');
+    return [planView(plan), schemaTable(json), warningNotice(freezes.map(({ path }) => `${path} is frozen, so the last approval will fail until the freeze ends.`))];
   } catch (problem) {
-    return [effectView(changes), dryRunFailure(problem)];
+    return [changes.length > 0 && changeTable(changes), schemaTable(json), planFailure(problem)];
   }
 }
 
@@ -91,7 +94,7 @@ async function approve({ id }) {
     title: `Approve review ${id}?`, action: 'Approve', wide: true,
     body: [
       h('p', 'Requested by ', h('strong', review.author), review.comment && `: ${review.comment}`),
-      h('div.plan', await previewOf(changesIn(json, 'current'))),
+      h('div.plan', await reviewPreview(json)),
       h('p', review.approvals_missing > 1 ? 'The change needs further approvals after yours. ' : 'Your approval publishes the change. ', deliveryText(review)),
       untriedInReview(review)],
     act: () => write('POST', `${at(REVIEWS, id)}:approve`),

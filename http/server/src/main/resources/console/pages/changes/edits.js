@@ -18,13 +18,6 @@ export function changesToReplace(stored, wanted) {
   return changesBetween(stored, new Map([...[...stored.keys()].map((path) => [path, undefined]), ...wanted]));
 }
 
-/** @param edit modifies the entries of the layer, whose paths are relative to it. @returns as `changesBetween` */
-export function editLayer(entries, layer, edit) {
-  const edited = relativeTo(layer, entries);
-  edit(edited);
-  return changesToReplace(relativeTo(layer, entries), edited).map((change) => ({ ...change, path: layer + change.path }));
-}
-
 /** The named values of a layer: [{ name, entry, path, value }]. The path of a member of an object continues the path of its entry. */
 function leavesOf(entries) {
   return [...entries].flatMap(([entry, stored]) => [...(stored instanceof Map && stored.size ? flatten(stored, `${entry}/`) : [[entry, stored]])]
@@ -32,7 +25,7 @@ function leavesOf(entries) {
 }
 
 /**
- * The values from which a form starts. Confirmations show the node's own merge wherever a dry run can provide it.
+ * The values from which a form starts. Confirmations show the node's own merge.
  * @param layers weakest first
  * @returns a Map from each setting to its leaves in the strongest layer, each with its `layer`. A list is one setting.
  */
@@ -64,13 +57,32 @@ function placeOf(entries, leaves, path) {
   return { path: free, entry: pathsAbove(free).find((above) => entries.has(above)) ?? free };
 }
 
-/** Sets a value wherever the layer defines its name, or deletes it if the value is undefined. @param path to use if the name is new */
-export function setValue(entries, name, value, path = pathOf(name)) {
-  const leaves = leavesOf(entries);
-  const places = leaves.filter((leaf) => leaf.name === name);
-  if (!places.length && value !== undefined) places.push(placeOf(entries, leaves, path));
-  for (const place of places) {
-    const members = place.path.slice(place.entry.length).split('/').slice(1).map(keyOf);
-    assign(entries, place.entry, withMember(entries.get(place.entry), members, value));
+const membersOf = ({ path, entry }) => path.slice(entry.length).split('/').slice(1).map(keyOf);
+
+/** Whether programs take two names for one, as an environment variable or as Spring does. The rules are those of Spellings.java. */
+function isSameSetting(a, b) {
+  const variable = (name) => name.toUpperCase().replaceAll(']', '').replace(/[^A-Z\d]/gu, '_');
+  const relaxed = (name) => name.replace(/\[[^\]]*\]?|[^[]+/g, (part) => (part.startsWith('[') ? part : part.toLowerCase().replace(/[-_]/g, '')));
+  return variable(a) === variable(b) || relaxed(a) === relaxed(b);
+}
+
+/**
+ * The entry that gives a name its value in a layer: the one that already defines the name, if necessary in another spelling.
+ * @param path relative to the layer, to use if the name is new
+ * @returns { path, value }
+ */
+export function entryFor(entries, layer, name, value, path = pathOf(name)) {
+  const own = relativeTo(layer, entries);
+  const leaves = leavesOf(own);
+  const place = leaves.find((leaf) => leaf.name === name) ?? leaves.find((leaf) => isSameSetting(leaf.name, name)) ?? placeOf(own, leaves, path);
+  return { path: layer + place.entry, value: withMember(own.get(place.entry), membersOf(place), value) };
+}
+
+/** Deletes a name wherever the layer defines it. @returns as `changesBetween` */
+export function changesToDelete(entries, layer, name) {
+  const edited = new Map(entries);
+  for (const leaf of leavesOf(relativeTo(layer, entries)).filter((other) => other.name === name)) {
+    assign(edited, layer + leaf.entry, withMember(edited.get(layer + leaf.entry), membersOf(leaf), undefined));
   }
+  return changesToReplace(entries, edited);
 }

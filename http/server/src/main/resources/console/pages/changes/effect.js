@@ -1,13 +1,19 @@
-// Shows the result of a dry run: what each service gets before and after a change.
+// Shows a plan: what each service gets before and after a change, and what the change leaves as it is.
 import { h } from '../../lib/dom.js';
 import { count, number } from '../../lib/format.js';
 import { toJson } from '../../lib/json.js';
-import { OMITTED, changeTable, kindOf, longTable, valueColumns } from '../config/cells.js';
+import { OMITTED, changeTable, longTable, pathsText, valueCell, valueColumns } from '../config/cells.js';
 import { layerAt, SHARED } from '../config/stored.js';
+import { rolloutAnchor } from './release.js';
 
 const MESSAGES_SHOWN = 10;
 const NAMES_SHOWN = 6;
 const GROUPS_SHOWN = 4;
+const REASONS = {
+  secret: 'A secret is copied only if you select it by name.',
+  inherited: 'The source only inherits this value, so it is copied only if you select it by name.',
+  'only-in-target': 'The source lacks this value, and a promotion deletes nothing.',
+};
 
 /** Draws the first items, and folds the others away. */
 function folded(items, most, draw) {
@@ -20,9 +26,9 @@ const nameList = (names) => folded(names, NAMES_SHOWN, (some) => some.join(', ')
 export const warningNotice = (messages) => messages.length > 0 && h('div.notice.warn', messageList(messages));
 
 /** @param retry a button, if the failure may be temporary */
-export function dryRunFailure(problem, retry) {
+export function planFailure(problem, retry) {
   const errors = problem.more?.errors ?? [];
-  return h('div.notice.bad', h('div', h('strong', 'The dry run failed. '),
+  return h('div.notice.bad', h('div', h('strong', 'The preview failed. '),
     errors.length ? messageList(errors.map(({ field, rule }) => [h('code', field), `: ${rule}`])) : problem.message), retry);
 }
 
@@ -62,17 +68,45 @@ function effectOnServices({ affected, unaffected, omitted }, layers, app) {
         ...problems.map((problem) => `${application} (${profile}) cannot be delivered as environment variables: ${problem}`), ...warnings]))])];
 }
 
-/**
- * @param effect from `dryRun`; without it, only the stored entries are shown
- * @param app the service that the user is working on, if the changes do not tell
- */
-export function effectView(changes, effect, app) {
-  const layers = changes.map(({ path }) => layerAt(path)).filter(Boolean);
+/** Why a value stays different after a promotion, unless the user has merely not selected it. */
+export const remainingNote = ({ reason }) => REASONS[reason] && h('small.soft', REASONS[reason]);
+
+export const remainingColumns = (nameCell, from, to) => [
+  { name: 'Name', cell: nameCell },
+  { name: `In ${from}`, cell: ({ source }) => valueCell(source) },
+  { name: `In ${to}`, cell: ({ target }) => valueCell(target) }];
+
+export const omittedNote = (omitted) => omitted > 0 && h('p.soft', `Not shown: ${count(omitted, 'further value')}.`);
+
+function remainingView({ remaining, remaining_omitted: omitted = 0 }) {
+  const columns = remainingColumns((row) => [h('div.mono', row.name), remainingNote(row)], 'the source', 'the target');
+  return remaining.length > 0 && h('details', { open: true }, h('summary', `Still different afterwards: ${count(remaining.length + omitted, 'value')}`),
+    longTable('Values that stay different', columns, remaining), omittedNote(omitted));
+}
+
+const rolloutSentence = ({ id, state, paths, action }) => [rolloutAnchor(id), paths.length > 0 && ` of ${pathsText(paths)}`, ` is ${state}. `,
+  action === 'abort' ? 'It will be aborted, and its instances return to the previous values.' : 'This change does not abort it, so its values can still reach all instances.'];
+
+function entriesView({ entries, effect }, app) {
+  const layers = entries.map(({ path }) => layerAt(path)).filter(Boolean);
   const services = [...new Set(layers.map((layer) => layer.app))];
   const own = app ?? (services.length === 1 ? services[0] : null);
-  const isExplained = effect?.affected.length > 0 && !effect.omitted && layers.length === changes.length;
-  const total = (kind) => number(changes.filter((change) => kindOf(change) === kind).length);
+  const isExplained = effect?.affected.length > 0 && !effect.omitted && layers.length === entries.length;
+  const total = (kind) => number(entries.filter(({ type }) => type === kind).length);
   return [
     effect && layers.length > 0 && effectOnServices(effect, layers, own === SHARED ? null : own),
-    h('details', { open: !isExplained }, h('summary', `Stored entries: ${total('add')} to add, ${total('change')} to change, ${total('delete')} to delete`), changeTable(changes))];
+    h('details', { open: !isExplained }, h('summary', `Stored entries: ${total('add')} to add, ${total('change')} to change, ${total('delete')} to delete`), changeTable(entries))];
+}
+
+/**
+ * @param plan from `requestPlan`
+ * @param app the service that the user is working on, if the plan does not tell
+ */
+export function planView(plan, app) {
+  return [
+    warningNotice(plan.rollouts.map(rolloutSentence)),
+    // A message can begin with a path, so it cannot be capitalised.
+    warningNotice(plan.warnings.map(({ message }) => `Warning: ${message}.`)),
+    plan.entries.length > 0 && entriesView(plan, app),
+    remainingView(plan)];
 }

@@ -1,10 +1,10 @@
-// The effect of changes where a dry run cannot tell it: while they are being rolled out, or if the user may not read an inherited layer.
+// The effect of changes that are being rolled out, for which the node makes no plan.
 import { layersAt, layersOf, readLayers } from '../config/stored.js';
 import { changesToReplace, settingsOf } from './edits.js';
 
 const LAYERS_MAX = 10;
 
-/** @returns what `dryRun` lists as affected, for the changed layers themselves and from the layers that the user may read; [] on failure */
+/** @returns what a plan lists as affected, for the changed layers themselves and from the layers that the user may read; [] on failure */
 export async function estimateEffect(changes) {
   const places = layersAt(changes.map(({ path }) => path));
   const stored = places.length <= LAYERS_MAX && await readLayers(places.flatMap(({ app, profile }) => layersOf(app, profile))).catch(() => null);

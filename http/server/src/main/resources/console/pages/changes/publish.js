@@ -6,6 +6,7 @@ import { pathsText } from '../config/cells.js';
 import { diffWithoutSecrets, sealsMore } from '../config/sealed.js';
 import { readEntry, readPrefixes } from '../config/stored.js';
 import { confirmChange } from './confirm.js';
+import { exactly } from './plan.js';
 
 /** The edits that the user has collected for one release, by path. */
 export const basket = new Map();
@@ -32,9 +33,12 @@ export async function publish(edits, options = {}) {
   const now = await Promise.all(edits.map(({ path }) => readEntry(path)));
   const overtaken = edits.filter(({ before }, index) => before && before.revision !== now[index].revision).map(({ path }) => path);
   const condition = now[0].revision ? { 'If-Match': `"${now[0].revision}"` } : { 'If-None-Match': '*' };
+  const changes = edits.map(({ path, text }) => ({ path, after: parseValue(text) }));
+  const [first] = changes;
+  const isSet = edits.length === 1 && first.after !== undefined;
   const done = await confirmChange({
     title: edits.length > 1 ? `Publish ${edits.length} values` : `${edits[0].text === null ? 'Delete' : 'Publish'} ${edits[0].path}`,
-    changes: edits.map(({ path, text }, index) => ({ path, before: now[index].revision ? parseJson(now[index].text) : undefined, after: parseValue(text) })),
+    intent: isSet ? { set: { path: first.path, value: first.after, if_revision: now[0].revision } } : exactly(changes),
     headers: edits.length > 1 ? {} : condition, prefixes, revision,
     warnings: overtaken.length ? [`Somebody changed ${pathsText(overtaken)} while you were editing. “Before” shows their version.`] : [],
     details: edits.map(({ path, text }, index) => lineDiff(path, now[index].text, text)),

@@ -10,6 +10,7 @@ import { BYTES_MAX, readFile } from '../config/files/read.js';
 import { asFolder, readPrefixes } from '../config/stored.js';
 import { confirmChange } from './confirm.js';
 import { changesToReplace } from './edits.js';
+import { exactly } from './plan.js';
 
 /**
  * @param prefix that is offered as the destination, or null to go by the name of the file
@@ -54,10 +55,10 @@ export async function planOf(name, bytes, destination) {
   const prefixes = [...layers.keys()];
   const { revision, entries } = await readPrefixes(prefixes);
   const results = prefixes.map((prefix) => ({ prefix, ...applyFile(relativeTo(prefix, entries), layers.get(prefix), untyped) }));
-  const changesTo = (variant) => changesToReplace(entries, results.flatMap((result) => [...result[variant]].map(([path, value]) => [result.prefix + path, value])));
+  const intentOf = (variant) => exactly(changesToReplace(entries, results.flatMap((result) => [...result[variant]].map(([path, value]) => [result.prefix + path, value]))));
   const surplus = results.flatMap((result) => result.surplus.map((path) => result.prefix + path));
   return {
-    title: `Upload ${name} to ${prefixes.join(', ')}`, prefixes, revision, warnings, changes: changesTo('applied'),
-    option: surplus.length ? { label: `Also delete ${count(surplus.length, 'value')} missing from the file: ${pathsText(surplus)}`, changes: changesTo('pruned') } : null,
+    title: `Upload ${name} to ${prefixes.join(', ')}`, prefixes, revision, warnings, intent: intentOf('applied'),
+    option: surplus.length ? { label: `Also delete ${count(surplus.length, 'value')} missing from the file: ${pathsText(surplus)}`, intent: intentOf('pruned') } : null,
   };
 }

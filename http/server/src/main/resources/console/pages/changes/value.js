@@ -4,8 +4,9 @@ import { sameJson } from '../../lib/json.js';
 import { askThen, field, reportingErrors } from '../../lib/parts.js';
 import { layerOf, layersOf, placeText, readLayers } from '../config/stored.js';
 import { confirmChange, pipelineNotice } from './confirm.js';
-import { editLayer, settingsOf, setValue } from './edits.js';
+import { changesToDelete, entryFor, settingsOf } from './edits.js';
 import { valueInput } from './input.js';
+import { exactly } from './plan.js';
 
 async function readValue(app, profile, name) {
   const layers = layersOf(app, profile);
@@ -33,7 +34,7 @@ export const editValue = reportingErrors(async ({ app, profile, name, path, secr
       const { entries, prefixes, revision, leaf: now } = await readValue(app, profile, wanted);
       return confirmChange({
         title: `Set ${wanted} in ${placeText(app, profile)}`, prefixes, revision,
-        changes: editLayer(entries, layer, (edited) => setValue(edited, wanted, value, path ?? now?.path)),
+        intent: { set: entryFor(entries, layer, wanted, value, path ?? now?.path) },
         warnings: name && !sameJson(leaf?.value, now?.value) ? [`Somebody changed ${name} while you were editing. “Before” shows their version.`] : [],
       });
     },
@@ -42,7 +43,7 @@ export const editValue = reportingErrors(async ({ app, profile, name, path, secr
 
 export const deleteValue = reportingErrors(async ({ app, profile, name }) => {
   const { entries, prefixes, revision, leaf } = await readValue(app, profile, name);
-  const changes = editLayer(entries, layerOf(app, profile), (edited) => setValue(edited, name, undefined));
+  const changes = changesToDelete(entries, layerOf(app, profile), name);
   if (!changes.length) throw new Error(`${name} is not set in ${placeText(app, profile)}.${leaf ? ` It is inherited from ${leaf.layer.slice(0, -1)}.` : ''}`);
-  return confirmChange({ title: `Delete ${name} from ${placeText(app, profile)}`, changes, prefixes, revision });
+  return confirmChange({ title: `Delete ${name} from ${placeText(app, profile)}`, intent: exactly(changes), prefixes, revision });
 });

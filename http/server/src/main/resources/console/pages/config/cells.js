@@ -45,8 +45,6 @@ export function stageText({ instances, percent, labels, for: length }) {
   return `${audience} for ${length.replace(/m$/, 'min').replace(/\d+/, '$& ')}`;
 }
 
-export const kindOf = ({ before, after }) => (after === undefined ? 'delete' : before === undefined ? 'add' : 'change');
-
 /** The name of a value within its layer, regardless of its spelling. */
 const spellingFree = (path) => path.split('/').slice(2).join('').toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
 
@@ -57,11 +55,13 @@ function sealedBy(changes) {
   return ({ path, before }) => names.size > 0 && before !== undefined && before !== OMITTED && (names.has(spellingFree(path)) || looksSecret(path, before));
 }
 
+const inheritance = ({ inherited_from: layer }) => layer && h('small.soft', ` inherited from ${layer.slice(0, -1)}`);
+
 /** The columns Before and After for these changes, with what to say in each if there is no value. */
 export function valueColumns(changes, noneBefore, noneAfter) {
   const isHidden = sealedBy(changes);
   return [
-    { name: 'Before', cell: (change) => (isHidden(change) ? h('span.soft', 'hidden') : valueCell(change.before, noneBefore)) },
+    { name: 'Before', cell: (change) => [isHidden(change) ? h('span.soft', 'hidden') : valueCell(change.before, noneBefore), inheritance(change)] },
     { name: 'After', cell: ({ before, after }) => [valueCell(after, noneAfter), isSealed(before) && isSealed(after) && before !== after && h('span.soft', ' replaced')] },
   ];
 }
@@ -71,9 +71,30 @@ export function changeTable(changes) {
   return longTable('Changes', [{ name: 'Path', kind: 'mono', cell: ({ path }) => path }, ...valueColumns(changes, 'no entry', 'deleted')], changes);
 }
 
+/** A field of an object from `parseJson`, which the node may have left out because of its size. */
+export const valueIn = (object, field) => (object.has(`${field}_omitted`) ? OMITTED : object.get(field));
+
 /** The changes of a review or a roll-out, or null if its JSON text lacks their values. @param old the field that has the old value */
 export function changesIn(json, old) {
   const changes = parseJson(json).get('changes');
   if (!changes?.every((change) => change.has('value') || change.has('delete'))) return null;
-  return changes.map((change) => ({ path: change.get('path'), before: change.has(`${old}_omitted`) ? OMITTED : change.get(old), after: change.get('value') }));
+  return changes.map((change) => ({ path: change.get('path'), before: valueIn(change, old), after: change.get('value') }));
+}
+
+/** What a review or a roll-out changes, in a few words. The list of reviews names only the first paths of a large one. */
+export function subjectText({ paths, count: total, schemas = [] }) {
+  return [total > paths.length ? `${paths[0]} and ${number(total - 1)} more` : pathsText(paths),
+    schemas.length > 0 && `the schema of ${pathsText(schemas.map(({ prefix }) => prefix || 'all paths'))}`].filter(Boolean).join('; ');
+}
+
+/** The schemas that a review sets or deletes, if any. Only a review that is not closed has their texts, and only for their readers. */
+export function schemaTable(json) {
+  const schemas = parseJson(json).get('schemas') ?? [];
+  const hasTexts = (item) => ['schema', 'current', 'current_omitted'].some((field) => item.has(field));
+  return schemas.length > 0 && longTable('Schemas', [
+    { name: 'Schema of', kind: 'mono', cell: (item) => item.get('prefix') || 'all paths' },
+    { name: 'Before', cell: (item) => valueCell(valueIn(item, 'current'), hasTexts(item) ? 'no schema' : 'not shown') },
+    { name: 'After', cell: (item) => [valueCell(item.get('schema'), item.has('delete') ? 'deleted' : 'not shown'),
+      item.get('force') && h('div.bad-text', 'Applies even if stored values violate it.')] },
+  ], schemas);
 }

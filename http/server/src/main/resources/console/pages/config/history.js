@@ -2,9 +2,9 @@
 import { at, get } from '../../lib/api.js';
 import { fill, h } from '../../lib/dom.js';
 import { ago, moment } from '../../lib/format.js';
-import { badge, button, empty, failure, loading, tell } from '../../lib/parts.js';
+import { badge, button, empty, failure, loading } from '../../lib/parts.js';
 import { may, mayAll } from '../../lib/permissions.js';
-import { publish } from '../changes/publish.js';
+import { rollBack } from '../changes/undo.js';
 import { authorization } from './protection.js';
 import { diffWithoutSecrets } from './sealed.js';
 import { readEntry } from './stored.js';
@@ -46,7 +46,7 @@ export function history(path, signal, restored) {
         readEntry(path, signal, item.revision),
         item.proposal && mayAll('read', 'config') && get(at('/v1/config-proposals', item.proposal), {}, signal).catch(() => null)]);
       fill(difference,
-        h('div.about', h('span.soft', `Published on ${moment(item.at)}${item.node ? ` through node ${item.node}` : ''}`), item !== items[0] && may('write', 'config', path) && button('Revert to this version…', () => revert(item, after.text))),
+        h('div.about', h('span.soft', `Published on ${moment(item.at)}${item.node ? ` through node ${item.node}` : ''}`), item !== items[0] && may('write', 'config', path) && button('Revert to this version…', () => revert(item))),
         proposal && h('p', 'Validation by the nodes: ', Object.entries(proposal.votes).map(([node, { vote, reason }]) => [badge(`${node} ${vote === 'ack' ? 'accepted' : 'rejected'}`, vote === 'ack' ? 'good' : 'bad'), reason && ` ${reason}`, ' '])),
         diffWithoutSecrets(before.text, after.text, ['Before', `Revision ${item.revision}`]));
     } catch (problem) {
@@ -54,9 +54,8 @@ export function history(path, signal, restored) {
     }
   }
 
-  async function revert({ revision }, text) {
-    const options = { title: `Revert ${path} to revision ${revision}`, delivery: { comment: `Revert to revision ${revision}` } };
-    if (await publish([{ path, text: text || null }], options).catch(tell)) restored();
+  async function revert({ revision }) {
+    if (await rollBack({ path }, revision)) restored();
   }
 
   load();

@@ -11,13 +11,14 @@ export const obstaclesOf = ({ type, more }) => (LACKS[type] ? more.obstacles ?? 
 
 export const scopeText = ({ profile, prefix }) => (profile ? `The environment ${profile}` : prefix ? `The prefix ${prefix}` : 'The whole configuration');
 
-/** Who approved a version or a roll-out, who accepted its untried targets, and the emergency in which it was made. */
-export function authorization({ approved_by: approvers, review, untried_accepted_by: accepters = [], emergency, emergency_by: declarer }) {
+/** Who approved a version or a roll-out, who accepted its untried targets, and the emergency or incident in which it was made. */
+export function authorization({ approved_by: approvers, review, untried_accepted_by: accepters = [], emergency, emergency_by: declarer, restores }) {
   // Without access control, the user has no name.
   const named = accepters.filter(Boolean).join(', ');
   return [
     review && h('div.soft', `Approved by ${approvers.join(', ')} in review ${review}`),
     accepters.length > 0 && h('div.soft', `Untried targets accepted${named && ` by ${named}`}`),
+    restores && h('div.soft', `Rolled back to revision ${restores} with the incident permission`),
     emergency && h('div.soft', `Emergency${declarer ? ` declared by ${declarer}` : ''}: ${emergency}`)];
 }
 

@@ -1,15 +1,19 @@
 // Changes that wait for the approval of another user, and the protections that require it.
 import { at, fetchRaw, get } from '../../lib/api.js';
 import { fill, h, refill, repeat } from '../../lib/dom.js';
-import { count, moment, number } from '../../lib/format.js';
-import { badge, button, empty, failure, loading, panel, table } from '../../lib/parts.js';
-import { deliveryText, reviewButtons } from '../changes/decisions.js';
-import { changesIn, changeTable, longTable, stageText } from './cells.js';
+import { count, moment } from '../../lib/format.js';
+import { button, empty, failure, loading, panel, table } from '../../lib/parts.js';
+import { deliveryText, reviewButtons, reviewPreview } from '../changes/decisions.js';
+import { kindOf, stateBadge } from '../services/parts.js';
+import { changesIn, changeTable, longTable, schemaTable, stageText, subjectText } from './cells.js';
 import { scopeText } from './protection.js';
 import { untriedInReview } from './targets.js';
 
 const REVIEWS = '/v1/config-reviews';
-const KIND = { open: 'accent', submitted: 'accent', outdated: 'warn', applied: 'good', rejected: 'bad' };
+const ROLLOUT_ENDINGS = {
+  running: 'is still running', paused: 'is paused', finished: 'has finished',
+  stopped: 'has stopped, so the change was reverted', aborted: 'was aborted, so the change was reverted',
+};
 
 export function reviews({ place, params, signal, go }) {
   const chosen = h('div.parts', { hidden: true });
@@ -42,8 +46,9 @@ export function reviews({ place, params, signal, go }) {
     if (summary === drawnReview) return;
     try {
       const json = await (await fetchRaw(at(REVIEWS, id), { signal })).text();
+      const changes = ['open', 'outdated'].includes(JSON.parse(json).state) ? h('div', h('div.content.plan', await reviewPreview(json))) : [changesOf(json), schemaTable(json)];
       if (id !== chosenId()) return;
-      refill(chosen, details(json));
+      refill(chosen, details(json, changes));
       drawnReview = summary;
     } catch (problem) {
       drawnReview = '';
@@ -51,17 +56,17 @@ export function reviews({ place, params, signal, go }) {
     }
   }
 
-  function details(json) {
+  function details(json, changes) {
     const review = JSON.parse(json);
     return h('section.panel.rollout', { 'aria-label': `Review ${review.id}` },
       h('div',
-        h('header', h('h2', `Review ${review.id}`), badge(review.state, KIND[review.state]), h('div.actions', reviewButtons(review, load))),
+        h('header', h('h2', `Review ${review.id}`), stateBadge(review), h('div.actions', reviewButtons(review, load))),
         h('div.content',
           h('p.soft', 'Requested ', h('time', { datetime: review.at }, moment(review.at)), ' by ', h('strong', review.author), review.comment && `: ${review.comment}`),
-          h('p', { class: `notice ${KIND[review.state]}` }, h('span', review.approved_by.length > 0 && `Approved by ${review.approved_by.join(', ')}. `, status(review))),
+          h('p', { class: `notice ${kindOf(review)}` }, h('span', review.approved_by.length > 0 && `Approved by ${review.approved_by.join(', ')}. `, status(review))),
           h('p', deliveryText(review)),
           untriedInReview(review))),
-      changesOf(json));
+      changes);
   }
 
   repeat(2000, signal, load);
@@ -76,7 +81,8 @@ function status(review) {
     case 'outdated': return review.reason;
     case 'rejected': return ['Rejected', review.rejected_by && ` by ${review.rejected_by}`, review.reason ? `: ${review.reason}` : '.'];
     case 'applied': return review.rollout
-      ? ['The approval started ', h('a', { href: `config?view=rollouts&rollout=${review.rollout}` }, `roll-out ${review.rollout}`), '.']
+      ? ['The approval started ', h('a', { href: `config?view=rollouts&rollout=${review.rollout}` }, `roll-out ${review.rollout}`),
+        review.rollout_state && `, which ${ROLLOUT_ENDINGS[review.rollout_state]}`, '.']
       : `The change was published as revision ${review.revision}.`;
     default: return 'The nodes are validating the change.';
   }
@@ -84,7 +90,7 @@ function status(review) {
 
 function changesOf(json) {
   const changes = changesIn(json, 'current');
-  if (changes) return changeTable(changes);
+  if (changes) return changes.length > 0 && changeTable(changes);
   // A closed review keeps only its paths.
   const paths = JSON.parse(json).changes;
   return paths ? longTable('Changes', [{ name: 'Path', kind: 'mono', cell: ({ path }) => path }], paths)
@@ -95,8 +101,8 @@ function reviewList(items, go) {
   if (!items.length) return empty('No reviews yet', 'A change to a protected environment waits here until another user approves it.');
   return panel('All reviews', table('Reviews', [
     { name: 'ID', kind: 'narrow', cell: ({ id }) => button(id, () => go({ review: id }), { kind: 'link', 'aria-label': `Show review ${id}` }) },
-    { name: 'Paths', kind: 'mono', cell: (review) => [review.paths[0], review.count > 1 && ` and ${number(review.count - 1)} more`] },
-    { name: 'State', cell: ({ state }) => badge(state, KIND[state]) },
+    { name: 'Paths', kind: 'mono', cell: subjectText },
+    { name: 'State', cell: stateBadge },
     { name: 'Requested', cell: (review) => h('time', { datetime: review.at }, moment(review.at)) },
     { name: 'Author', cell: ({ author }) => author },
     { name: 'Approved by', cell: (review) => review.approved_by.join(', ') },

@@ -6,10 +6,12 @@ import { ask, button, confirm, empty, failure, field, loading, panel, table, tel
 import { mayAll, maySome } from '../../lib/permissions.js';
 import { sendProtected } from './protection.js';
 
+const mayChange = (prefix) => mayAll('write', 'schema', prefix) || mayAll('manage', 'config', prefix);
+
 export function schemas({ place, actions, signal }) {
   const list = h('div', loading('schemas'));
   fill(place, panel('Schemas', list));
-  fill(actions, maySome('manage', 'config') && button('New schema', () => edit('', '{\n  "type": "object"\n}'), { icon: 'plus', kind: 'primary' }));
+  fill(actions, (maySome('write', 'schema') || maySome('manage', 'config')) && button('New schema', () => edit('', '{\n  "type": "object"\n}'), { icon: 'plus', kind: 'primary' }));
 
   async function load() {
     try {
@@ -17,7 +19,7 @@ export function schemas({ place, actions, signal }) {
       fill(list, items.length ? table('Schemas', [
         { name: 'Prefix', kind: 'mono', cell: ({ prefix }) => prefix },
         { name: 'Revision', kind: 'number', cell: (one) => one.mod_revision },
-        { name: '', cell: ({ prefix }) => h('span.actions', mayAll('manage', 'config', prefix) ? [button('Edit', () => open(prefix), { 'aria-label': `Edit ${prefix}` }), button('Delete…', () => remove(prefix), { kind: 'danger', 'aria-label': `Delete ${prefix}` })]
+        { name: '', cell: ({ prefix }) => h('span.actions', mayChange(prefix) ? [button('Edit', () => open(prefix), { 'aria-label': `Edit ${prefix}` }), button('Delete…', () => remove(prefix), { kind: 'danger', 'aria-label': `Delete ${prefix}` })]
           : button('View', () => open(prefix), { 'aria-label': `View ${prefix}` })) },
       ], items) : empty('No schemas yet', 'A JSON Schema rejects invalid values before any instance sees them.'));
     } catch (problem) {
@@ -26,7 +28,7 @@ export function schemas({ place, actions, signal }) {
   }
 
   const open = (prefix) => fetchRaw(at('/v1/config-schemas', prefix), { signal }).then((answer) => answer.text())
-    .then((text) => (mayAll('manage', 'config', prefix) ? edit : view)(prefix, indented(text))).catch(tell);
+    .then((text) => (mayChange(prefix) ? edit : view)(prefix, indented(text))).catch(tell);
   const view = (prefix, value) => ask({ title: `Schema of ${prefix}`, action: 'Done', cancellable: false, wide: true, body: editor({ label: 'Schema', value, json: true, readonly: true }).node });
 
   async function edit(prefix, text) {

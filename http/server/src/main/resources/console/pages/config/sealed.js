@@ -2,7 +2,7 @@
 import { write } from '../../lib/api.js';
 import { diff } from '../../lib/diff.js';
 import { h } from '../../lib/dom.js';
-import { parseJson, toJson } from '../../lib/json.js';
+import { toJson } from '../../lib/json.js';
 import { confirm } from '../../lib/parts.js';
 
 /** A string in a JSON text. Matching whole strings keeps the pattern from starting inside another one. */
@@ -21,21 +21,8 @@ function isSealedToken(token) {
 
 export const holdsSecret = (value) => (toJson(value).match(STRING) ?? []).some(isSealedToken);
 
-/** Whether the node has withheld an earlier plain value, because that value has been sealed since. */
-export const isWithheld = (value) => toJson(value).includes('"parley-sealed:withheld"');
-
-const requestSeal = async (body) => (await write('POST', '/v1/config-seals', { body })).sealed;
-
 /** Has the node encrypt a text for a layer. Nothing is stored. */
-export const seal = (layer, value) => requestSeal({ layer, value });
-
-/** A copy of a value whose secrets are sealed for another layer. Their plain text never reaches the browser. */
-export async function reseal(value, from, layer) {
-  const json = toJson(value);
-  const copies = new Map();
-  for (const token of secretsIn(json)) copies.set(token, JSON.stringify(await requestSeal({ layer, from, sealed: JSON.parse(token) })));
-  return parseJson(json.replace(STRING, (token) => copies.get(token) ?? token));
-}
+export const seal = async (layer, value) => (await write('POST', '/v1/config-seals', { body: { layer, value } })).sealed;
 
 /** Whether a placeholder is left in the value as ordinary text, as happens when the YAML of another layer is pasted. */
 export const holdsPlaceholder = (value) => /"\(sealed(?: \d+)?\)"/.test(toJson(value));

@@ -2,11 +2,11 @@
 import { at, fetchRaw, get } from '../../lib/api.js';
 import { fill, h, refill } from '../../lib/dom.js';
 import { number } from '../../lib/format.js';
-import { badge, loading, panel, table } from '../../lib/parts.js';
-import { pathsText } from '../config/cells.js';
+import { loading, panel, table } from '../../lib/parts.js';
+import { subjectText } from '../config/cells.js';
 import { SHARED } from '../config/stored.js';
 import { reviewLink, rolloutLink, serviceLink } from './links.js';
-import { poll, STATE_KIND, when } from './parts.js';
+import { poll, stateBadge, when } from './parts.js';
 
 const CARDS_MAX = 3;
 const ROLLOUTS = '/v1/config-rollouts';
@@ -38,7 +38,8 @@ export function pendingChanges(service, signal) {
 
 export function activityTab({ place, service, signal }) {
   const result = h('div.parts', loading('roll-outs and reviews'));
-  const concernsService = ({ paths }) => paths.some((path) => [service.app, SHARED].includes(path.split('/')[0]));
+  const concernsService = ({ paths, schemas = [] }) => [...paths, ...schemas.map(({ prefix }) => prefix)]
+    .some((path) => [service.app, SHARED].includes(path.split('/')[0]));
   const { notice, reload } = poll({
     what: 'roll-outs and reviews', millis: 5000, signal,
     async load() {
@@ -55,9 +56,9 @@ export function activityTab({ place, service, signal }) {
 function listOf(noun, items, linkTo) {
   return panel(`${noun}s`, !items.length ? h('p.content.soft', `This service has no recent ${noun.toLowerCase()}s.`) : table(`${noun}s`, [
     { name: noun, kind: 'nowrap', cell: ({ id }) => h('a', { href: linkTo(id) }, `${noun} ${id}`) },
-    { name: 'State', cell: ({ state }) => badge(state, STATE_KIND[state]) },
+    { name: 'State', cell: stateBadge },
     { name: 'Created', cell: (item) => [when(item.started_at ?? item.at), item.author && ` by ${item.author}`] },
-    { name: 'Paths', kind: 'mono wide', cell: ({ paths, count: total }) => (total > paths.length ? `${paths[0]} and ${number(total - 1)} more` : pathsText(paths)) },
+    { name: 'Paths', kind: 'mono wide', cell: subjectText },
     { name: 'Comment', kind: 'wide', cell: ({ comment, reason }) => [comment, reason && h('div.soft', reason)] },
   ], items));
 }

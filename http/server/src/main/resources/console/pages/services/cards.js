@@ -4,6 +4,7 @@ import { count, number } from '../../lib/format.js';
 import { parseJson } from '../../lib/json.js';
 import { badge } from '../../lib/parts.js';
 import { reviewButtons, rolloutButtons } from '../changes/decisions.js';
+import { schemaTable } from '../config/cells.js';
 import { stageList } from '../config/rollouts.js';
 import { untriedInReview, untriedInRollout } from '../config/targets.js';
 import { reviewLink, rolloutLink } from './links.js';
@@ -25,6 +26,7 @@ export function reviewCard(service, json) {
   const review = JSON.parse(json);
   const { id, approvals_missing: missing, approver_roles: roles } = review;
   return card(service, json, { title: `Review ${id}`, href: reviewLink(id), buttons: reviewButtons(review, () => service.change(true)) },
+    schemaTable(json),
     untriedInReview(review),
     missing > 0 && h('p.soft', `Waiting for ${count(missing, 'approval')}${roles.length ? ` from ${roles.join(', ')}` : ''}`));
 }

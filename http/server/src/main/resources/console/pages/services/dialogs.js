@@ -7,5 +7,6 @@ export const deleteValue = dialog('value.js', 'deleteValue');
 export const editValue = dialog('value.js', 'editValue');
 export const newLayer = dialog('layer.js', 'newLayer');
 export const promote = dialog('promote.js', 'promote');
+export const rollBackService = dialog('undo.js', 'rollBackService');
 export const undoRelease = dialog('undo.js', 'undoRelease');
 export const upload = dialog('upload.js', 'upload');

@@ -2,11 +2,11 @@
 import { fill, h, refill } from '../../lib/dom.js';
 import { ago, count, moment } from '../../lib/format.js';
 import { button, empty, failure, loading } from '../../lib/parts.js';
-import { may, maySome } from '../../lib/permissions.js';
+import { may, mayAll, maySome } from '../../lib/permissions.js';
 import { nameOf } from '../config/files/paths.js';
 import { authorization } from '../config/protection.js';
-import { BASE, SHARED } from '../config/stored.js';
-import { undoRelease } from './dialogs.js';
+import { BASE, layerOf, layersAt, SHARED } from '../config/stored.js';
+import { rollBackService, undoRelease } from './dialogs.js';
 import { rolloutLink } from './links.js';
 import { changeLine, searchField } from './parts.js';
 import { releaseReader } from './releases.js';
@@ -37,7 +37,7 @@ export function historyTab({ place, service, signal }) {
   /** @returns how many of the loaded releases match */
   function drawList() {
     const found = reader.releases().filter(matches);
-    refill(list, found.slice(0, limit).map((release) => releaseItem(service, release)));
+    refill(list, found.slice(0, limit).map((release) => releaseItem(service, release, environment.value)));
     return found.length;
   }
 
@@ -69,7 +69,15 @@ export function historyTab({ place, service, signal }) {
   return { reload };
 }
 
-function releaseItem({ app, change }, release) {
+/** The layers that the user may roll back, including those that a release changed and that may be empty now, and then the whole service. */
+function rollbackScopes({ app, environments }, changes) {
+  const layers = [...environments.map(({ profile }) => layerOf(app, profile)), ...layersAt(changes.map(({ path }) => path)).map(({ prefix }) => prefix)];
+  return [...new Set([...layers, `${app}/`])].filter((prefix) => prefix.startsWith(`${app}/`) && mayAll('write', 'config', prefix));
+}
+
+/** @param shownProfile the environment to which the list is limited, if any */
+function releaseItem(service, release, shownProfile) {
+  const { app, change } = service;
   const { revision, at, author, comment, changes, rollout } = release;
   const linesOf = (some) => some.map((one) => changeLine(one, app));
   const lines = h('ul.change-lines', linesOf(changes.slice(0, CHANGES_SHOWN)),
@@ -77,10 +85,15 @@ function releaseItem({ app, change }, release) {
   const title = rollout
     ? [h('a.inline', { href: rolloutLink(rollout) }, `Roll-out ${rollout}`), ` was ${release.state} and reverted`]
     : comment ?? `Changed ${count(changes.length, 'value')}`;
+  const prefixes = rollbackScopes(service, changes);
+  const profile = shownProfile || changes[0].path.split('/')[1];
   return h('li', { class: rollout && 'reverted' },
     h('div', h('h2', title),
       h('p.soft', author && [h('strong', author), ' · '], h('time', { datetime: at }, `${moment(at)} (${ago(at)})`), ` · revision ${revision}`),
       release.reason && h('p', release.reason), authorization(release), lines),
-    !rollout && changes.every(({ path }) => may('write', 'config', path))
-      && button('Undo…', () => change(undoRelease({ revision, app })), { label: `Undo revision ${revision}` }));
+    !rollout && h('span.actions',
+      changes.every(({ path }) => may('write', 'config', path))
+        && button('Undo…', () => change(undoRelease({ revision, app })), { label: `Undo revision ${revision}` }),
+      prefixes.length > 0
+        && button('Roll back…', () => change(rollBackService({ revision, app, prefixes, profile })), { label: `Roll back to revision ${revision}` })));
 }

@@ -2,6 +2,7 @@
 import { fill, h, repeat } from '../../lib/dom.js';
 import { ago, moment } from '../../lib/format.js';
 import { icon } from '../../lib/icons.js';
+import { badge } from '../../lib/parts.js';
 import { valueCell } from '../config/cells.js';
 import { nameOf } from '../config/files/paths.js';
 import { BASE, SHARED } from '../config/stored.js';
@@ -11,6 +12,14 @@ export const STATE_KIND = {
   running: 'accent', paused: 'warn', finished: 'good', stopped: 'bad', aborted: 'bad',
   open: 'accent', submitted: 'accent', outdated: 'warn', applied: 'good', rejected: 'bad',
 };
+
+/** A review stays `applied` whatever becomes of its roll-out. */
+const ROLLOUT_OF_REVIEW = { running: 'rolling out', paused: 'roll-out paused', stopped: 'reverted', aborted: 'reverted' };
+
+/** The colour of a roll-out or a review. */
+export const kindOf = ({ state, rollout_state: rollout }) => STATE_KIND[rollout ?? state];
+
+export const stateBadge = (item) => badge(ROLLOUT_OF_REVIEW[item.rollout_state] ?? item.state, kindOf(item));
 
 /** The usual order in which a change passes through environments. Other names come last. */
 const PROMOTION_ORDER = [/^_base$/, /^(default|local)/i, /^dev/i, /^(test|qa|int)/i, /^(stag|uat|pre)/i, /^(prod|prd|live)/i, /^/];

@@ -15,7 +15,7 @@ export function releaseReader(prefixes, signal) {
       const text = await (await fetchRaw('/v1/config-history', { params, signal })).text();
       const page = JSON.parse(text);
       const exact = parseJson(text).get('items');
-      page.items.forEach((item, index) => source.items.push({ ...item, value: exact[index].get('value') }));
+      page.items.forEach((item, index) => source.items.push({ ...item, change: changeOf(item, exact[index]) }));
       Object.assign(source, { next: page.next ?? 0, isTrimmed: 'complete_since' in page });
     } catch (problem) {
       if (problem.status !== 410) throw problem;
@@ -37,21 +37,19 @@ export function releaseReader(prefixes, signal) {
   };
 }
 
+/** @param exact the item with all the digits of its values */
+function changeOf({ path, type, old_values_omitted: isUnknown }, exact) {
+  const after = exact.get(type === 'rollout' ? 'reverted' : 'value');
+  return { path, before: exact.get('previous'), after, deletes: type === 'delete' || (type === 'rollout' && after === undefined && !isUnknown) };
+}
+
 /** A finished roll-out appears as the release that it ended with. Of all other steps, only a stop or an abort is kept. */
 function releasesOf(items) {
-  const stable = new Map();
-  const staged = new Map();
   const releases = new Map();
-  for (const item of items.toSorted((a, b) => a.revision - b.revision)) {
-    const { revision, path, type, state, value } = item;
-    if (state === 'running' || state === 'paused') {
-      staged.set(path, value);
-      continue;
-    }
-    const release = { ...item, changes: [], ...releases.get(revision) };
-    release.changes.push({ path, before: stable.get(path), after: type === 'rollout' ? staged.get(path) : value, deletes: type === 'delete' });
-    releases.set(revision, release);
-    if (type !== 'rollout') stable.set(path, value);
+  for (const item of items.toSorted((a, b) => a.revision - b.revision).filter(({ state }) => state !== 'running' && state !== 'paused')) {
+    const release = { ...item, changes: [], ...releases.get(item.revision) };
+    release.changes.push(item.change);
+    releases.set(item.revision, release);
   }
   return [...releases.values()].reverse();
 }

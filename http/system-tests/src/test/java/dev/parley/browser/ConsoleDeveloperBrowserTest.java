@@ -131,11 +131,11 @@ final class ConsoleDeveloperBrowserTest {
     private void aValueAndASecretArePromoted() {
         visit("services?service=orders");
         choose("http.timeout in staging", "Promote…");
-        assertThat(dialog()).containsText("30inherited from application/_base");
         field("maps.token").check();
         Chromium.assertReadable(page);
         click("Preview");
         assertEffect("prod", "http.timeout", "30", "15", "maps.token", "not set", "sealed");
+        assertThat(dialog()).containsText("30 inherited from application/_base");
         assertThat(dialog()).containsText("No other service is affected");
         requestAndApprove();
 

@@ -46,6 +46,7 @@ final class ConsoleReviewBrowserTest {
         anotherUserApprovesByCommand(id);
         aRollbackIsRequestedAndWithdrawn();
         anotherUsersReviewIsApproved();
+        aSchemaIsShownToItsApprover();
         anEmergencyOverridesAFreeze();
         anUntriedTargetIsAcceptedWhenContinuing();
     }
@@ -78,6 +79,12 @@ final class ConsoleReviewBrowserTest {
         visit(POOL + "&tab=history");
         assertThat(versions().first()).containsText(Pattern.compile("by dev.*Approved by lead in review " + id));
         node.output("dev", "config rollout abort " + rollout);
+
+        visit("view=reviews&review=" + id);
+        assertThat(content()).containsText("roll-out " + rollout + ", which was aborted, so the change was reverted");
+        assertThat(content().locator(".badge.bad")).hasText(new String[] {"reverted", "reverted"});
+        assertThat(content().locator(".good")).hasCount(0);
+        visit(POOL + "&tab=history");
     }
 
     private void aRollbackIsRequestedAndWithdrawn() {
@@ -97,8 +104,14 @@ final class ConsoleReviewBrowserTest {
     private void anotherUsersReviewIsApproved() {
         String id = node.output("lead", "config set application/prod/size 3 --review --stage 1,zone=a:1h");
         click("Show review " + id);
+        assertThat(page.getByLabel("Review " + id, new Page.GetByLabelOptions().setExact(true)))
+                .containsText("Effect on orders (prod)");
+        Chromium.assertReadable(page);
+        page.navigate("http://127.0.0.1:" + node.server().port() + "/console/services?service=orders");
         click("Approve…");
-        assertThat(page.getByLabel("Effect on orders (prod), table").getByRole(AriaRole.CELL))
+        assertThat(page.getByRole(AriaRole.DIALOG)
+                        .getByLabel("Effect on orders (prod), table")
+                        .getByRole(AriaRole.CELL))
                 .hasText(new String[] {"size", "not set", "3"});
         assertThat(page.getByRole(AriaRole.DIALOG)).containsText("This change affects 1 service: orders");
         assertThat(page.getByRole(AriaRole.DIALOG)).containsText("1 instance of each target with zone=a for 1 h");
@@ -106,7 +119,30 @@ final class ConsoleReviewBrowserTest {
                 .containsText("no instance can try the change: orders/prod. The approval accepts them.");
         Chromium.assertReadable(page);
         click("Approve");
+        assertThat(page.getByRole(AriaRole.DIALOG)).hasCount(0);
+        visit("view=reviews&review=" + id);
         assertThat(content()).containsText("Approved by dev. The approval started roll-out");
+    }
+
+    private void aSchemaIsShownToItsApprover() throws IOException {
+        String admin = node.header("admin");
+        assertEquals(
+                2,
+                node.server()
+                                .put("/v1/config-schemas/limits/?emergency=setup", "{\"minimum\":1}", admin)
+                                .status()
+                        / 100);
+        String id = node.server()
+                .post("/v1/config-reviews", """
+                        {"schemas":[{"prefix":"limits/","schema":{"title":"<b>any</b>"}}]}""", admin)
+                .json()
+                .required("id")
+                .asText();
+        visit("view=reviews&review=" + id);
+        assertThat(page.getByLabel("Reviews, table")).containsText("the schema of limits/");
+        assertThat(page.getByLabel("Schemas, table").getByRole(AriaRole.CELL))
+                .hasText(new String[] {"limits/", "{\"minimum\":1}", "{\"title\":\"<b>any</b>\"}"});
+        assertThat(content()).not().containsText("The preview failed");
     }
 
     private void anEmergencyOverridesAFreeze() throws IOException {

@@ -72,11 +72,12 @@ final class ConsoleUploadBrowserTest {
         async ([name, text, to, prune]) => {
           const { planOf } = await import('/console/pages/changes/upload.js');
           const { FileFault } = await import('/console/pages/config/files/faults.js');
+          const { requestPlan } = await import('/console/pages/changes/plan.js');
           const { submit } = await import('/console/pages/changes/release.js');
           try {
             const plan = await planOf(name, new TextEncoder().encode(text), { to });
-            const { changes } = (prune && plan.option) || plan;
-            if (changes.length) await submit(changes);
+            const { release } = await requestPlan(((prune && plan.option) || plan).intent);
+            if (release) await submit(release);
             return '';
           } catch (fault) {
             if (fault instanceof FileFault) return fault.message;

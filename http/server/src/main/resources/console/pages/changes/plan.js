@@ -1,0 +1,51 @@
+// Asks the node what a change would do. An intent is the body of that request, such as { undo: { revision: 18 } }.
+import { fetchRaw } from '../../lib/api.js';
+import { parseJson, toJson } from '../../lib/json.js';
+import { valueIn } from '../config/cells.js';
+
+const NO_CHANGE = '{}';
+
+/** The intent to make exactly these changes: [{ path, after }], where an undefined value deletes the path. */
+export const exactly = (changes) => ({ changes: changes.map(({ path, after }) => (after === undefined ? { path, delete: true } : { path, value: after })) });
+
+/** Publishing asks before it replaces a secret, so the plan skips that check. */
+async function send(intent) {
+  try {
+    const answer = await fetchRaw('/v1/config-plans', {
+      method: 'POST', body: toJson(intent), params: { values: true, unseal: true }, headers: { 'Content-Type': 'application/json' },
+    });
+    return await answer.text();
+  } catch (problem) {
+    if (problem.type === 'no-such-route') problem.message = 'The node that responded runs an older version, which cannot plan changes. Try again when it has been upgraded.';
+    problem.outcome = ''; // a plan changes nothing, even if its response is lost
+    throw problem;
+  }
+}
+
+/**
+ * @returns the node's plan. Its values keep all their digits, as in lib/json.js, and `from` and `to` are named `before` and `after`.
+ *     `release` is a Map, or undefined if no entry changes. `paths` are those of the release, and `aborts` the roll-outs to abort first.
+ * @throws Problem
+ */
+export async function requestPlan(intent) {
+  const text = intent.changes?.length === 0 ? NO_CHANGE : await send(intent);
+  const plan = { entries: [], remaining: [], rollouts: [], obstacles: [], warnings: [], ...JSON.parse(text) };
+  const exact = parseJson(text);
+  const withValues = (items, exactItems, fields) => items.map((item, index) => ({
+    ...item, ...Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, valueIn(exactItems[index], field)])),
+  }));
+  const sides = { before: 'from', after: 'to' };
+  plan.effect?.affected.forEach((profile, index) => {
+    profile.values = withValues(profile.values, exact.get('effect').get('affected')[index].get('values'), sides);
+  });
+  // The node would also store a value that the entry already has.
+  const isPointless = !plan.entries.length && plan.effect?.affected.length === 0;
+  return {
+    ...plan,
+    release: isPointless ? undefined : exact.get('release'),
+    paths: plan.release?.changes?.map(({ path }) => path) ?? [],
+    entries: withValues(plan.entries, exact.get('entries'), sides),
+    remaining: withValues(plan.remaining, exact.get('remaining'), { source: 'source', target: 'target' }),
+    aborts: plan.rollouts.filter(({ action }) => action === 'abort'),
+  };
+}
