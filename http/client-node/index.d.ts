@@ -1,0 +1,152 @@
+// All durations are in milliseconds. Revisions and fencing tokens have 64 bits, and are therefore bigints.
+
+export interface ClientOptions {
+  /** The nodes of one cluster. The default is `PARLEY_ENDPOINT`, or else `http://127.0.0.1:7070`. */
+  endpoints?: readonly string[];
+  /** A file with the token, which is read for each request. The default is `PARLEY_ACCESS_FILE`. */
+  accessFile?: string;
+  /** The only certificate authorities to trust. The default is `PARLEY_CA_FILE`. */
+  caFile?: string;
+  /** A client certificate in PEM format. The default is `PARLEY_CERTIFICATE_FILE`. */
+  certificateFile?: string;
+  /** Its key, if that is in a separate file. The default is `PARLEY_CERTIFICATE_KEY_FILE`. */
+  certificateKeyFile?: string;
+  /** The password of an encrypted key. The default is `PARLEY_CERTIFICATE_PASSWORD_FILE`. */
+  certificatePasswordFile?: string;
+  /** The instance's name in roll-outs and locks. The default is the name in `PARLEY_CLIENT`, or else the host's. */
+  name?: string;
+  /** The labels by which a roll-out selects this instance, in addition to those in `PARLEY_CLIENT`. */
+  labels?: Readonly<Record<string, string>>;
+  /** How long a call may take with all its attempts: 1 s to 2 min, and 30 s by default. */
+  timeout?: number;
+  /** Gets the warnings. The default is `console`. */
+  logger?: { warn(message: string): unknown };
+}
+
+export interface Abortable {
+  signal?: AbortSignal;
+}
+
+/** A client of one cluster. A program needs only one. */
+export class Client {
+  constructor(options?: ClientOptions);
+  readonly keys: Keys;
+  /** Reads an application's configuration, and follows its changes until the binding is closed. */
+  bind<T = Values>(application: string, options?: BindOptions<T>): Promise<Binding<T>>;
+  /** Acquires a lock, and keeps renewing it. Fails with the code `lock-held` if others hold it for the whole wait. */
+  lock(name: string, options?: LockOptions): Promise<Lock>;
+  /** Closes the bindings, releases the locks, ends the watches, and aborts all other calls. Never fails. */
+  close(): Promise<void>;
+}
+
+/** An application's configuration as nested objects. An integer that a number would round is a bigint. */
+export type Values = Record<string, any>;
+
+/** A validator that implements Standard Schema, as Zod, Valibot and ArkType do. */
+export interface Schema<T> {
+  readonly "~standard": { readonly validate: (value: unknown) => SchemaResult<T> | Promise<SchemaResult<T>> };
+}
+
+export type SchemaResult<T> =
+  { readonly value: T; readonly issues?: undefined } | { readonly issues: readonly SchemaIssue[] };
+
+export interface SchemaIssue {
+  readonly message: string;
+  readonly path?: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined;
+}
+
+export interface BindOptions<T> {
+  /** Later profiles win. The default is the profile `default`. */
+  profiles?: readonly string[];
+  /** Validates and converts the values. A function refuses them by throwing. */
+  schema?: Schema<T> | ((values: Values) => T | Promise<T>);
+  /** Gets the first values and every change, one call at a time. If it fails, the change is rejected. */
+  onChange?: (config: T) => unknown;
+  /** Runs every 2 s during a roll-out. It fails by returning false, by throwing, or by taking more than 5 s. */
+  healthCheck?: (config: T, options: { signal: AbortSignal }) => boolean | void | Promise<boolean | void>;
+  /** Keeps the last stable values, including decrypted secrets, for a start during an outage. */
+  cacheFile?: string;
+  /** How long to wait for the cluster at the start. The default is the client's timeout; with cached values, at most 5 s. */
+  timeout?: number;
+  /** Aborts the start, or closes the binding later. */
+  signal?: AbortSignal;
+}
+
+export interface Binding<T> {
+  /** The newest configuration that the program has accepted. */
+  readonly current: T;
+  /** Rejects the values of the unfinished roll-outs that the program runs. Returns false if there are none. */
+  reject(reason: string): boolean;
+  /** Ends the updates, and tells the cluster that this is an orderly stop. Never fails. */
+  close(): Promise<void>;
+}
+
+export interface Entry {
+  readonly key: string;
+  /** The value, decoded as UTF-8. */
+  readonly value: string;
+  readonly bytes: Uint8Array;
+  /** The revision of the key's last change. */
+  readonly revision: bigint;
+}
+
+export type KeyChange =
+  ({ readonly type: "put" } & Entry) | { readonly type: "delete"; readonly key: string; readonly revision: bigint };
+
+export interface WriteOptions extends Abortable {
+  /** Writes only if the key was last changed in this revision. With 0, the key must not exist. */
+  ifRevision?: bigint | number;
+  /** Writes only if this lock is still held when the cluster applies the write. */
+  lock?: Lock;
+}
+
+export interface Keys {
+  get(key: string, options?: Abortable): Promise<Entry | undefined>;
+  /** Returns the revision of the write. */
+  put(key: string, value: string | Uint8Array, options?: WriteOptions): Promise<bigint>;
+  /** Returns whether the key existed. */
+  delete(key: string, options?: WriteOptions): Promise<boolean>;
+  /** The keys with a prefix, all at one revision. Pages are read as the loop needs them. */
+  list(prefix: string, options?: Abortable): AsyncIterableIterator<Entry>;
+  /** Every change after this call has resolved, or from the revision `from` on, once and in order. */
+  watch(prefix: string, options?: Abortable & { from?: bigint | number }): Promise<Watch>;
+}
+
+export interface Watch extends AsyncIterable<KeyChange> {
+  /** Ends the loop without an error. */
+  close(): void;
+}
+
+export interface LockOptions {
+  /** How long to queue for the lock: 0 by default, or up to `Infinity`. */
+  wait?: number;
+  /** How long the lock outlives a holder that has died: 3 s to 24 h, and 15 s by default. */
+  ttl?: number;
+  /** Aborts the wait. It has no effect on a lock that has been granted. */
+  signal?: AbortSignal;
+}
+
+export interface Lock {
+  readonly name: string;
+  /** The fencing token, which is greater than that of every earlier holder. */
+  readonly token: bigint;
+  /** False once the lock is released or may be lost, even if a blocked event loop has delayed `signal`. */
+  readonly held: boolean;
+  /** Aborts when the lock ends. Its reason is a `ParleyError` with the code `lock-lost` or `lock-released`. */
+  readonly signal: AbortSignal;
+  /** Never fails: if no node can be reached, the lock is released after its time to live. */
+  release(): Promise<void>;
+}
+
+export class ParleyError extends Error {
+  private constructor();
+  /**
+   * The type of the node's error, such as `precondition-failed`, or one of `unavailable`, `aborted`, `rejected`,
+   * `bad-credentials`, `bad-response`, `lock-lost` and `lock-released`.
+   */
+  readonly code: string;
+  /** The HTTP status, if a node refused the request. */
+  readonly status: number | undefined;
+  /** Whether a failed write can have happened. */
+  readonly outcome: "not-applied" | "unknown";
+}

@@ -1,0 +1,76 @@
+"use strict";
+const { randomUUID } = require("node:crypto");
+const fs = require("node:fs/promises");
+const path = require("node:path");
+const { messageOf } = require("./errors.js");
+const { parseObject } = require("./json.js");
+
+const FORMAT = 1;
+
+/** @typedef {{text: string, isEmpty: boolean}} Snapshot the node's JSON, and whether the application had no entries */
+
+/** The file with the last stable values. Its failures are only warnings, because the program can run without it. */
+class Cache {
+  #file;
+  #subject;
+  #warn;
+  #writes = Promise.resolve();
+
+  /**
+   * @param {string | undefined} file
+   * @param {string} subject the application and its profiles
+   * @param {(message: string) => void} warn
+   */
+  constructor(file, subject, warn) {
+    this.#file = file && path.resolve(file);
+    this.#subject = subject;
+    this.#warn = warn;
+  }
+
+  /** @returns {Promise<Snapshot | undefined>} */
+  async load() {
+    if (!this.#file) return undefined;
+    try {
+      const { format, subject, text, isEmpty } = parseObject(await fs.readFile(this.#file, "utf8")) ?? {};
+      if (format === FORMAT && subject === this.#subject && typeof text === "string" && parseObject(text))
+        return { text, isEmpty };
+      this.#warn(
+        `ignoring the cache ${this.#file}, which is damaged or belongs to other profiles or another application`,
+      );
+    } catch (error) {
+      if (/** @type {NodeJS.ErrnoException} */ (error).code !== "ENOENT")
+        this.#warn(`cannot read the cache: ${messageOf(error)}`);
+    }
+    return undefined;
+  }
+
+  /** Replaces the file atomically, or deletes it if there is no snapshot. Calls take effect in their order. */
+  store(/** @type {Snapshot | undefined} */ snapshot) {
+    const file = this.#file;
+    if (!file) return this.#writes;
+    const content =
+      snapshot &&
+      JSON.stringify({ format: FORMAT, subject: this.#subject, text: snapshot.text, isEmpty: snapshot.isEmpty });
+    return (this.#writes = this.#writes
+      .then(() => (content ? replace(file, content) : fs.rm(file, { force: true })))
+      .catch((error) => this.#warn(`cannot update the cache: ${messageOf(error)}`)));
+  }
+}
+
+/** @type {(file: string, content: string) => Promise<void>} */
+async function replace(file, content) {
+  await fs.mkdir(path.dirname(file), { recursive: true, mode: 0o700 });
+  const temporary = `${file}.${randomUUID()}.tmp`;
+  try {
+    const handle = await fs.open(temporary, "wx", 0o600);
+    await handle
+      .writeFile(content)
+      .then(() => handle.sync())
+      .finally(() => handle.close());
+    await fs.rename(temporary, file);
+  } finally {
+    await fs.rm(temporary, { force: true });
+  }
+}
+
+module.exports = { Cache };

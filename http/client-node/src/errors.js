@@ -1,0 +1,31 @@
+"use strict";
+
+class ParleyError extends Error {
+  /**
+   * @param {string} code
+   * @param {string} message
+   * @param {{status?: number, inDoubt?: boolean, cause?: unknown}} [details]
+   */
+  constructor(code, message, { status, inDoubt = false, cause } = {}) {
+    super(inDoubt ? `${message} (the write may have been applied)` : message, cause === undefined ? {} : { cause });
+    // Programs recognise an aborted call by this name, as they do with Node.js's own modules.
+    this.name = code === "aborted" ? "AbortError" : "ParleyError";
+    this.code = code;
+    this.status = status;
+    /** @type {"unknown" | "not-applied"} */
+    this.outcome = inDoubt ? "unknown" : "not-applied";
+  }
+}
+
+/** @param {AbortSignal} signal */
+function aborted(signal, inDoubt = false) {
+  return new ParleyError("aborted", "the call was aborted", { inDoubt, cause: signal.reason });
+}
+
+/** @type {(error: unknown, ...codes: string[]) => boolean} */
+const hasCode = (error, ...codes) => error instanceof ParleyError && codes.includes(error.code);
+
+/** @type {(error: unknown) => string} */
+const messageOf = (error) => (error instanceof Error ? error.message : String(error));
+
+module.exports = { ParleyError, aborted, hasCode, messageOf };

@@ -1,0 +1,35 @@
+"use strict";
+const { randomUUID } = require("node:crypto");
+
+const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
+
+/**
+ * Like JSON.parse, but returns a bigint for each integer that a number would round. Returns undefined unless the text
+ * is a JSON object, because JSON.parse's errors quote the text.
+ *
+ * @type {(text: string) => Record<string, any> | undefined}
+ */
+function parseObject(text) {
+  try {
+    const value = /\d{16}/.test(text) ? parseExactly(text) : JSON.parse(text);
+    return isSection(value) ? value : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Node.js 18 does not show a reviver the digits of a number, so they pass through JSON.parse as a marked string. */
+function parseExactly(/** @type {string} */ text) {
+  const mark = randomUUID();
+  const marked = text.replace(STRING_OR_NUMBER, (token) =>
+    /^-?\d+$/.test(token) && !Number.isSafeInteger(Number(token)) ? `"${mark}${token}"` : token,
+  );
+  return JSON.parse(marked, (_, value) =>
+    typeof value === "string" && value.startsWith(mark) ? BigInt(value.slice(mark.length)) : value,
+  );
+}
+
+/** @type {(value: unknown) => value is Record<string, any>} */
+const isSection = (value) => typeof value === "object" && value !== null && !Array.isArray(value);
+
+module.exports = { isSection, parseObject };

@@ -1,0 +1,177 @@
+"use strict";
+const { randomUUID } = require("node:crypto");
+const { aborted, hasCode, messageOf } = require("./errors.js");
+const { childOf, sleep } = require("./signals.js");
+
+/** A node that has lost its majority still serves a watch, so it is probed before the poll's time is up. */
+const WATCH_QUIET = 4000;
+const POLL_SPACING = 500;
+
+/** @import * as api from "../index.js" */
+
+/** @implements {api.Keys} */
+class Keys {
+  #cluster;
+
+  /** @param {import("./cluster.js").Cluster} cluster */
+  constructor(cluster) {
+    this.#cluster = cluster;
+  }
+
+  /** @type {api.Keys["get"]} */
+  async get(key, { signal } = {}) {
+    try {
+      const reply = await this.#cluster.send({ method: "GET", ...locate(key), signal });
+      return entry(key, reply.body, reply.integer("etag"));
+    } catch (error) {
+      if (hasCode(error, "no-such-key")) return undefined;
+      throw error;
+    }
+  }
+
+  /** @type {api.Keys["put"]} */
+  async put(key, value, options = {}) {
+    if (typeof value !== "string" && !(value instanceof Uint8Array)) {
+      throw new TypeError("a value must be a string or a Uint8Array");
+    }
+    const type = typeof value === "string" ? "text/plain; charset=utf-8" : "application/octet-stream";
+    // The copy keeps all attempts identical, even if the caller reuses its buffer.
+    const reply = await this.#write("PUT", key, options, { "Content-Type": type }, Buffer.from(value));
+    return reply.integer("parley-revision");
+  }
+
+  /** @type {api.Keys["delete"]} */
+  async delete(key, options = {}) {
+    return (await this.#write("DELETE", key, options, {})).integer("parley-deleted") > 0n;
+  }
+
+  /**
+   * @param {string} method
+   * @param {string} key
+   * @param {api.WriteOptions} options
+   * @param {Record<string, string>} headers
+   * @param {Buffer} [body]
+   */
+  #write(method, key, { ifRevision, lock, signal }, headers, body) {
+    const target = locate(key);
+    Object.assign(headers, target.headers, { "Idempotency-Key": randomUUID() });
+    if (lock) headers["Parley-Fence"] = `${lock.name}:${lock.token}`;
+    if (ifRevision !== undefined) {
+      const revision = checkRevision("ifRevision", ifRevision);
+      Object.assign(headers, revision === 0n ? { "If-None-Match": "*" } : { "If-Match": `"${revision}"` });
+    }
+    return this.#cluster.send({ method, path: target.path, headers, body, signal });
+  }
+
+  /** @type {api.Keys["list"]} */
+  async *list(prefix, { signal } = {}) {
+    const path = `/v1/kv?prefix=${encode("a prefix", prefix)}&limit=1000`;
+    for (let after = ""; ;) {
+      const page = (await this.#cluster.send({ method: "GET", path: path + after, signal })).json("items");
+      yield* page.items.map(decodeEntry);
+      if (!page.more) return;
+      after = `&after=${encodeURIComponent(page.next)}`;
+    }
+  }
+
+  /** @type {api.Keys["watch"]} */
+  async watch(prefix, { from, signal } = {}) {
+    const path = `/v1/watch?prefix=${encode("a prefix", prefix)}`;
+    const start = from === undefined ? "" : `&from=${checkRevision("from", from)}`;
+    const first = await this.#poll(path + start, 0, signal);
+    const closing = new AbortController();
+    const changes = this.#follow(path, BigInt(from ?? 0), first, closing.signal, signal);
+    return { [Symbol.asyncIterator]: () => changes, close: () => closing.abort() };
+  }
+
+  /**
+   * Polls only when the loop asks for more, so a slow reader needs no buffer.
+   *
+   * @param {string} path
+   * @param {bigint} from
+   * @param {Record<string, any>} page
+   * @param {AbortSignal} closed
+   * @param {AbortSignal} [signal]
+   * @returns {AsyncGenerator<api.KeyChange>}
+   */
+  async *#follow(path, from, page, closed, signal) {
+    const stop = childOf(closed, this.#cluster.closed, signal);
+    try {
+      while (!stop.signal.aborted) {
+        for (const event of page.events) {
+          if (stop.signal.aborted) break;
+          yield event.type === "put"
+            ? { type: "put", ...decodeEntry(event) }
+            : { type: "delete", key: event.key, revision: BigInt(page.revision) };
+        }
+        // A node that lags behind the previous one must not move the watch back.
+        if (BigInt(page.next) > from) from = BigInt(page.next);
+        page = await this.#pollThroughOutages(`${path}&from=${from}`, stop.signal);
+      }
+    } catch (error) {
+      if (!hasCode(error, "aborted")) throw error;
+    } finally {
+      stop.abort();
+    }
+    if (signal?.aborted) throw aborted(signal);
+  }
+
+  /** @type {(path: string, signal: AbortSignal) => Promise<Record<string, any>>} */
+  async #pollThroughOutages(path, signal) {
+    for (let hasWarned = false; ;) {
+      const began = performance.now();
+      try {
+        const page = await this.#poll(path, this.#cluster.longPoll, signal);
+        // This prevents a busy loop behind a proxy that answers a long poll at once.
+        if (page.events.length === 0) await sleep(began + POLL_SPACING - performance.now(), signal);
+        return page;
+      } catch (error) {
+        // The access file may be in the middle of being replaced.
+        if (!hasCode(error, "unavailable", "bad-credentials")) throw error;
+        if (!hasWarned) this.#cluster.warn(`a watch is waiting to resume: ${messageOf(error)}`);
+        hasWarned = true;
+        await sleep(POLL_SPACING, signal);
+      }
+    }
+  }
+
+  /** @type {(path: string, hold: number, signal?: AbortSignal) => Promise<Record<string, any>>} */
+  async #poll(path, hold, signal) {
+    const request = { method: "GET", path: `${path}&wait=${hold}ms`, headers: { Accept: "application/json" } };
+    return (await this.#cluster.send({ ...request, hold, quiet: Math.min(hold, WATCH_QUIET), signal })).json(
+      "events",
+      "next",
+    );
+  }
+}
+
+/** @type {(key: string) => {path: string, headers: Record<string, string>}} */
+function locate(key) {
+  if (key === "") throw new TypeError("a key must not be empty");
+  const path = `/v1/kv/${encode("a key", key).replaceAll("%2F", "/").replaceAll(".", "%2E")}`;
+  // A proxy that merges slashes or resolves dots would turn this key into another. The header lets the node notice.
+  return { path, headers: /\/[/.]/.test(`/${key}`) ? { "Parley-Path": path } : {} };
+}
+
+/** @type {(what: string, text: string) => string} */
+function encode(what, text) {
+  if (typeof text !== "string") throw new TypeError(`${what} must be a string`);
+  return encodeURIComponent(text);
+}
+
+/** @type {(what: string, revision: bigint | number) => bigint} */
+function checkRevision(what, revision) {
+  if ((typeof revision === "bigint" || Number.isSafeInteger(revision)) && revision >= 0) return BigInt(revision);
+  throw new TypeError(`${what} must be a bigint or a safe integer, and not negative`);
+}
+
+/** @type {(key: string, bytes: Buffer, revision: bigint) => api.Entry} */
+const entry = (key, bytes, revision) => ({ key, value: bytes.toString(), bytes, revision });
+
+/** @param {Record<string, any>} item */
+function decodeEntry(item) {
+  const bytes = "value_base64" in item ? Buffer.from(item.value_base64, "base64") : Buffer.from(item.value);
+  return entry(item.key, bytes, BigInt(item.mod_revision));
+}
+
+module.exports = { Keys };

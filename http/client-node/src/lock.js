@@ -1,0 +1,171 @@
+"use strict";
+const { randomUUID } = require("node:crypto");
+const { ParleyError, hasCode, messageOf } = require("./errors.js");
+const { checkDuration, checkName } = require("./settings.js");
+const { sleep } = require("./signals.js");
+
+const LEASE_ENDED = ["no-such-lease", "lease-not-found", "fenced"];
+const ROUND_SECONDS_MAX = 10;
+const WAIT_MAX = 300_000;
+const RETRY_DELAY = 200;
+const RELEASE_TIMEOUT = 3000;
+
+/**
+ * @import * as api from "../index.js"
+ * @import { Cluster } from "./cluster.js"
+ */
+
+/** The lease that holds first a place in the lock's queue, and then the lock. */
+class Lease {
+  #cluster;
+
+  /**
+   * @param {Cluster} cluster
+   * @param {string} id
+   * @param {number} ttl
+   */
+  constructor(cluster, id, ttl) {
+    this.#cluster = cluster;
+    this.id = id;
+    this.ttl = ttl;
+  }
+
+  /** @type {(cluster: Cluster, ttl: number, signal: AbortSignal) => Promise<Lease>} */
+  static async grant(cluster, ttl, signal) {
+    const request = { method: "POST", path: "/v1/leases", body: JSON.stringify({ ttl: `${ttl}ms` }) };
+    const reply = await cluster.send({ ...request, headers: { "Idempotency-Key": randomUUID() }, signal });
+    return new Lease(cluster, reply.json("id").id, ttl);
+  }
+
+  /**
+   * Returns the time at which the renewal was sent. The lease lasts for at least its TTL from then on.
+   *
+   * @param {AbortSignal} signal
+   * @param {string} [fence] a grant to verify, because somebody else can release a lock without ending its lease
+   */
+  async renew(signal, fence) {
+    const request = { method: "POST", path: `/v1/leases/${encodeURIComponent(this.id)}:keepalive`, signal };
+    // Each attempt is short enough to leave most of the TTL for other nodes.
+    const attempt = Math.min(this.ttl / (this.ttl < 6000 ? 4 : 6), 4000);
+    return (await this.#cluster.send({ ...request, attempt, headers: fence ? { "Parley-Fence": fence } : {} })).sentAt;
+  }
+
+  async revoke() {
+    const path = `/v1/leases/${encodeURIComponent(this.id)}`;
+    await this.#cluster.send({ method: "DELETE", path, timeout: RELEASE_TIMEOUT }).catch((error) => {
+      if (!hasCode(error, "aborted", ...LEASE_ENDED))
+        this.#cluster.warn(`leaving a lock to expire: ${messageOf(error)}`);
+    });
+  }
+}
+
+/**
+ * Waits in short rounds, which any node can serve, so that the place in the queue survives a failover.
+ *
+ * @type {(cluster: Cluster, name: string, options: api.LockOptions, signal: AbortSignal) => Promise<Lock>}
+ */
+async function acquire(cluster, name, { wait = 0, ttl = 15_000 }, signal) {
+  const path = `/v1/locks/${checkName("a lock's name", name)}`;
+  const deadline = performance.now() + checkDuration("wait", wait, 0, Infinity);
+  ttl = checkDuration("ttl", ttl, 3000, 86_400_000);
+  const round = Math.max(1, Math.min(Math.floor(ttl / 4000), ROUND_SECONDS_MAX));
+  const headers = { Prefer: `respond-async, wait=${round}` };
+  /** @type {Lease | undefined} */
+  let lease = await Lease.grant(cluster, ttl, signal);
+  for (;;) {
+    try {
+      lease ??= await Lease.grant(cluster, ttl, signal);
+      const left = Math.ceil(Math.min(Math.max(deadline - performance.now(), 0), WAIT_MAX));
+      const body = JSON.stringify({ owner: cluster.settings.name, lease: lease.id, wait: `${left}ms` });
+      const reply = await cluster.send({
+        method: "POST",
+        path,
+        headers,
+        body,
+        hold: Math.min(left, round * 1000),
+        signal,
+      });
+      if (reply.status !== 202) {
+        const token = BigInt(reply.json("token").token);
+        // The grant may have been made long before its response arrived.
+        return new Lock(name, token, lease, await lease.renew(signal, `${name}:${token}`));
+      }
+      if (left === 0) throw new ParleyError("lock-held", `the lock ${name} is held by another client`);
+      await lease.renew(signal);
+    } catch (error) {
+      if (hasCode(error, ...LEASE_ENDED)) lease = undefined;
+      if (performance.now() >= deadline || !hasCode(error, "unavailable", "lock-held", ...LEASE_ENDED)) {
+        // An abandoned place would be granted the lock, and block the other waiters until its lease expires.
+        await lease?.revoke();
+        throw error;
+      }
+      await sleep(Math.min(RETRY_DELAY, deadline - performance.now()), signal);
+    }
+  }
+}
+
+/** @implements {api.Lock} */
+class Lock {
+  #ending = new AbortController();
+  #lease;
+  #safeUntil = 0;
+  /** @type {NodeJS.Timeout | undefined} */
+  #expiry;
+  /** @type {Promise<void> | undefined} */
+  #revocation;
+
+  /**
+   * @param {string} name
+   * @param {bigint} token
+   * @param {Lease} lease
+   * @param {number} renewedAt
+   */
+  constructor(name, token, lease, renewedAt) {
+    this.name = name;
+    this.token = token;
+    this.signal = this.#ending.signal;
+    this.#lease = lease;
+    void this.#keep(renewedAt);
+  }
+
+  get held() {
+    return !this.signal.aborted && performance.now() < this.#safeUntil;
+  }
+
+  release() {
+    this.#end("lock-released", "was released");
+    return (this.#revocation ??= this.#lease.revoke());
+  }
+
+  /** @param {number} renewedAt */
+  async #keep(renewedAt) {
+    const { ttl } = this.#lease;
+    do {
+      // The last tenth of the TTL lets the holder stop before a successor can start.
+      this.#safeUntil = renewedAt + ttl * 0.9;
+      clearTimeout(this.#expiry);
+      this.#expiry = setTimeout(() => this.#lose("could not be renewed in time"), this.#safeUntil - performance.now());
+      await sleep(renewedAt + ttl / 4 - performance.now(), this.signal);
+      try {
+        renewedAt = await this.#lease.renew(this.signal, `${this.name}:${this.token}`);
+      } catch (error) {
+        if (hasCode(error, ...LEASE_ENDED)) this.#lose("was released by somebody else, or has expired");
+        await sleep(RETRY_DELAY, this.signal);
+      }
+    } while (this.held);
+    this.#lose("could not be renewed in time");
+  }
+
+  /** @param {string} why */
+  #lose(why) {
+    this.#end("lock-lost", why);
+  }
+
+  /** @type {(code: string, why: string) => void} */
+  #end(code, why) {
+    clearTimeout(this.#expiry);
+    this.#ending.abort(new ParleyError(code, `the lock ${this.name} ${why}`));
+  }
+}
+
+module.exports = { acquire };

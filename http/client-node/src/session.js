@@ -1,0 +1,170 @@
+"use strict";
+const { randomUUID } = require("node:crypto");
+const { ParleyError, messageOf } = require("./errors.js");
+const { Instance } = require("./instance.js");
+const { Monitor } = require("./signals.js");
+
+/** How long a poll waits for a health check before it says `trying`. The node waits longer than this. */
+const CHECK_GRACE = 5000;
+/** Prevents a busy loop behind a proxy that answers a long poll at once. */
+const POLL_SPACING = 500;
+const RETRY_DELAY = 1000;
+const REPORT_TIMEOUT = 9000;
+/** How long closing waits for a `leaving` that no roll-out depends on. */
+const FAREWELL_TIMEOUT = 500;
+/** How long to read anonymously from a cluster of version 1.0 before checking whether it has been upgraded. */
+const LEGACY_PERIOD = 600_000;
+
+/** @import { Poll, Version } from "./instance.js" */
+
+/** Sends the requests of an `Instance`, independently of the program's callbacks. It keeps retrying until it is closed. */
+class Session {
+  instance = new Instance();
+  monitor = new Monitor();
+  /** @type {Version | undefined} The newest values that the program has not been given yet. */
+  offer;
+  /** @type {unknown} Why the last request failed, if it did. */
+  failure;
+  isClosed = false;
+  #id = randomUUID();
+  #missing = "";
+  #anonymousUntil = 0;
+  #cluster;
+  #application;
+  #path;
+
+  /**
+   * @param {import("./cluster.js").Cluster} cluster
+   * @param {string} application
+   * @param {readonly string[]} profiles
+   */
+  constructor(cluster, application, profiles) {
+    this.#cluster = cluster;
+    this.#application = application;
+    this.#path = `/v1/config-apps/${application}?as=tree&secrets=open${profiles.length ? `&profiles=${profiles}` : ""}`;
+    this.reportTimeout = Math.min(REPORT_TIMEOUT, cluster.settings.timeout);
+  }
+
+  /**
+   * Never rejects.
+   *
+   * @param {number} firstTimeout
+   * @param {(isDenied: boolean) => Promise<void>} onAccessChange
+   */
+  async run(firstTimeout, onAccessChange) {
+    const { instance, monitor } = this;
+    let isDenied = false;
+    for (let isFirst = true; ; isFirst = false) {
+      await monitor.until(() => this.isClosed || !instance.needsCheck, CHECK_GRACE);
+      const poll = instance.next();
+      if (!poll || this.isClosed) return;
+      const mustEnd = () => this.isClosed || instance.isOutdated(poll);
+      const request = new AbortController();
+      void monitor
+        .until(() => request.signal.aborted || this.isClosed || (poll.waits && mustEnd()))
+        .then(() => request.abort());
+      const began = performance.now();
+      const wasFailing = this.failure !== undefined;
+      let pause = 0;
+      try {
+        const isNew = await this.#exchange(poll, isFirst ? firstTimeout : undefined, request.signal);
+        if (poll.waits && !isNew) pause = began + POLL_SPACING - performance.now();
+        this.failure = undefined;
+        if (isDenied) await onAccessChange((isDenied = false));
+      } catch (error) {
+        if (request.signal.aborted) continue;
+        const isDenial = error instanceof ParleyError && (error.status === 401 || error.status === 403) && !isDenied;
+        if (isDenial) await onAccessChange((isDenied = true));
+        // The first failure decides how the binding starts, and the binding reports it.
+        if (!isFirst && (!wasFailing || isDenial))
+          this.#cluster.warn(`cannot follow ${this.#application}: ${messageOf(error)}`);
+        this.failure = error;
+        pause = RETRY_DELAY;
+      }
+      request.abort();
+      monitor.notify();
+      if (pause > 0) await monitor.until(mustEnd, pause);
+      if (this.failure) instance.expireCheck();
+      monitor.notify();
+    }
+  }
+
+  /** @type {(poll: Poll, timeout: number | undefined, signal: AbortSignal) => Promise<boolean>} whether the values are new */
+  async #exchange(poll, timeout, signal) {
+    // After a failure the poll does not wait, so that the recovery shows at once.
+    const hold = poll.waits && !this.failure ? this.#cluster.longPoll : 0;
+    const isAnonymous = performance.now() < this.#anonymousUntil;
+    const headers = this.#headers(poll, hold, isAnonymous);
+    // A health check is no longer fresh after a failover.
+    const expires = poll.verdict === "healthy" && !poll.version?.isStable;
+    const retryHeaders = expires ? this.#headers({ ...poll, verdict: "trying" }, 0, isAnonymous) : headers;
+    const reply = await this.#cluster.send({
+      method: "GET",
+      path: this.#path,
+      headers,
+      retryHeaders,
+      hold,
+      timeout,
+      signal,
+    });
+    const etag = reply.headers.etag ?? reply.unreadable();
+    const stable = reply.headers["parley-stable"];
+    if (reply.status !== 304 && stable === undefined && !isAnonymous) {
+      // Version 1.0 ignores verdicts, and may have sent a roll-out's values. A client without a name gets none.
+      this.#anonymousUntil = performance.now() + LEGACY_PERIOD;
+      return this.#exchange(poll, timeout, signal);
+    }
+    // A proxy may drop If-None-Match.
+    if (reply.status === 304 || poll.verdict === "leaving" || etag === poll.version?.etag) {
+      this.instance.unchanged(poll, etag);
+      return false;
+    }
+    reply.json();
+    const isEmpty = this.#warnOfMissing(reply.headers["parley-missing"] ?? "").includes("application");
+    const version = { text: reply.body.toString(), isEmpty, etag, isStable: stable !== "false" };
+    if (this.instance.received(poll, version)) this.offer = version;
+    return true;
+  }
+
+  /** @type {(poll: Poll, hold: number, isAnonymous: boolean) => Record<string, string>} */
+  #headers({ verdict, version, running, reason }, hold, isAnonymous) {
+    return {
+      ...(version && { "If-None-Match": version.etag }),
+      ...(hold > 0 && { Prefer: `wait=${hold / 1000}` }),
+      ...(!isAnonymous && {
+        "Parley-Client": this.#cluster.settings.identity,
+        "Parley-Session": this.#id,
+        "Parley-Verdict": verdict,
+        ...(running && { "Parley-Running": running.etag }),
+        ...(reason && { "Parley-Reason": encodeURIComponent(reason) }),
+      }),
+    };
+  }
+
+  /** @param {string} header */
+  #warnOfMissing(header) {
+    const items = header
+      .split(",")
+      .map((item) => item.trim())
+      .filter(Boolean);
+    for (const item of header === this.#missing ? [] : items) {
+      const profile = item.startsWith("profile:") ? `the profile ${item.slice("profile:".length)} of ` : "";
+      if (profile || item === "application")
+        this.#cluster.warn(`${profile}the application ${this.#application} has no entries`);
+    }
+    this.#missing = header;
+    return items;
+  }
+
+  /** Delivers the last reports, and ends the requests. */
+  async close() {
+    this.instance.leave();
+    this.monitor.notify();
+    await this.monitor.until(() => !this.instance.owesReport, this.reportTimeout);
+    await this.monitor.until(() => this.failure || !this.instance.next(), FAREWELL_TIMEOUT);
+    this.isClosed = true;
+    this.monitor.notify();
+  }
+}
+
+module.exports = { Session };

@@ -1,0 +1,101 @@
+"use strict";
+const { readFile } = require("node:fs/promises");
+const { hostname } = require("node:os");
+const { ParleyError } = require("./errors.js");
+
+const NAME = /^[A-Za-z0-9][\w.-]{0,127}$/;
+const LABEL = /^([A-Za-z0-9][A-Za-z0-9.-]{0,252}\/)?[A-Za-z0-9][\w.-]{0,127}=[A-Za-z0-9][\w.-]{0,127}$/;
+const NAME_RULE = "1 to 128 letters, digits, dots, dashes or underscores, starting with a letter or digit";
+const TOKEN_LINE = /^(?:Authorization: Bearer ([!-~]+)|(e[wy][\w-]*\.[\w-]*\.[\w-]*))$/;
+
+/** @typedef {ReturnType<typeof resolveSettings>} Settings */
+
+/**
+ * @param {import("../index.js").ClientOptions} options
+ * @param {Record<string, string | undefined>} env
+ */
+function resolveSettings(options, env) {
+  const endpoints = options.endpoints ?? (env.PARLEY_ENDPOINT?.trim() || "127.0.0.1:7070").split(",");
+  if (!Array.isArray(endpoints) || endpoints.length === 0) throw new TypeError("endpoints must be a list of URLs");
+  const [envName, ...envLabels] = (env.PARLEY_CLIENT ?? "").split(",").map((part) => part.trim());
+  const name = checkName(
+    "the instance's name",
+    options.name ?? (envName || (NAME.test(hostname()) ? hostname() : "client")),
+  );
+  const given = [...envLabels, ...Object.entries(options.labels ?? {}).map((label) => label.join("="))];
+  const labels = [...new Map(given.map((label) => [label.split("=")[0], label])).values()];
+  if (!labels.every((label) => LABEL.test(label)))
+    throw new TypeError(`a label and its value must each be ${NAME_RULE}`);
+  return {
+    endpoints: endpoints.map(parseEndpoint),
+    name,
+    identity: [name, ...labels].join(","),
+    // The cluster recognises a repeated write only for a limited time.
+    timeout: checkDuration("timeout", options.timeout ?? 30_000, 1000, 120_000),
+    accessFile: options.accessFile ?? env.PARLEY_ACCESS_FILE,
+    caFile: options.caFile ?? env.PARLEY_CA_FILE,
+    certificateFile: options.certificateFile ?? env.PARLEY_CERTIFICATE_FILE,
+    certificateKeyFile: options.certificateKeyFile ?? env.PARLEY_CERTIFICATE_KEY_FILE,
+    certificatePasswordFile: options.certificatePasswordFile ?? env.PARLEY_CERTIFICATE_PASSWORD_FILE,
+  };
+}
+
+/** @param {string} text */
+function parseEndpoint(text) {
+  if (text.includes("@")) throw new TypeError("an endpoint must not contain credentials; use PARLEY_ACCESS_FILE");
+  try {
+    const url = new URL(text.includes("://") ? text.trim() : `http://${text.trim()}`);
+    if (/^https?:$/.test(url.protocol)) return url;
+  } catch {
+    // Refused below.
+  }
+  throw new TypeError(`an endpoint must be a URL such as http://127.0.0.1:7070, but is "${text}"`);
+}
+
+/** @type {(what: string, name: string) => string} */
+function checkName(what, name) {
+  if (typeof name === "string" && NAME.test(name)) return name;
+  throw new TypeError(`${what} must be ${NAME_RULE}, but is "${name}"`);
+}
+
+/** @type {(what: string, duration: number, min: number, max: number) => number} */
+function checkDuration(what, duration, min, max) {
+  if (typeof duration === "number" && duration >= min && duration <= max) return Math.ceil(duration);
+  throw new RangeError(`${what} must be ${min} to ${max} milliseconds, but is ${duration}`);
+}
+
+/**
+ * Reads the files for each request, so that they can be replaced while the program runs.
+ *
+ * @typedef {Awaited<ReturnType<typeof readCredentials>>} Credentials
+ * @param {Settings} settings
+ */
+async function readCredentials(settings) {
+  const access = await read("PARLEY_ACCESS_FILE", settings.accessFile);
+  const line = access?.trim().split("\n")[0].trim().match(TOKEN_LINE);
+  if (line === null) {
+    const expected = "one line: Authorization: Bearer parley_…, or a JWT";
+    throw new ParleyError("bad-credentials", `the access file ${settings.accessFile} must contain ${expected}`);
+  }
+  const ca = await read("PARLEY_CA_FILE", settings.caFile);
+  // Node.js would take an empty file as a request to trust the public authorities.
+  if (ca?.includes("CERTIFICATE-----") === false) {
+    throw new ParleyError("bad-credentials", `the CA file ${settings.caFile} contains no certificate in PEM format`);
+  }
+  const cert = await read("PARLEY_CERTIFICATE_FILE", settings.certificateFile);
+  const key = (await read("PARLEY_CERTIFICATE_KEY_FILE", settings.certificateKeyFile)) ?? cert;
+  const password = await read("PARLEY_CERTIFICATE_PASSWORD_FILE", settings.certificatePasswordFile);
+  return { token: line?.[1] ?? line?.[2], tls: { ca, cert, key, passphrase: password?.split(/\r?\n/)[0] } };
+}
+
+/** @type {(variable: string, file: string | undefined) => Promise<string | undefined>} */
+async function read(variable, file) {
+  if (!file) return undefined;
+  return readFile(file, "utf8").catch((error) => {
+    // A token in place of a file's name is an easy mistake to make.
+    const shown = /Bearer |^parley_|^e[wy][\w-]*\.[\w-]*\./.test(file) ? "(it looks like a token)" : file;
+    throw new ParleyError("bad-credentials", `cannot read ${variable} ${shown}: ${error.code}`);
+  });
+}
+
+module.exports = { checkDuration, checkName, readCredentials, resolveSettings };

@@ -1,0 +1,49 @@
+"use strict";
+const assert = require("node:assert/strict");
+const { execFile } = require("node:child_process");
+const fs = require("node:fs");
+const path = require("node:path");
+const { it } = require("node:test");
+const { promisify } = require("node:util");
+const { fakeNode, temporaryFile } = require("./fake-node.js");
+
+const library = path.dirname(__dirname);
+
+const CONSUMER = `
+import { Client, ParleyError } from "parley-client";
+import { z } from "zod";
+
+export async function use(parley: Client, error: unknown) {
+  const config = await parley.bind("orders", { schema: z.object({ pool: z.int() }), onChange: ({ pool }) => pool + 1 });
+  // @ts-expect-error: the schema gives the values their type
+  const wrong: string = config.current.pool;
+  const lock = await parley.lock("printer");
+  const revision: bigint = await parley.keys.put("a", "1", { lock });
+  for await (const change of await parley.keys.watch("a", { from: revision })) if (change.type === "put") change.value;
+  return error instanceof ParleyError && error.outcome === "unknown";
+}`;
+
+const PROGRAM = `
+import { createRequire } from "node:module";
+import { Client, ParleyError } from "parley-client";
+
+const parley = new Client({ endpoints: [process.argv[2]] });
+const config = await parley.bind("orders");
+console.log(config.current.pool, createRequire(import.meta.url)("parley-client").ParleyError === ParleyError);
+await parley.close();`;
+
+it("the installed package works with import, require and TypeScript, and lets the process end", async (t) => {
+  const cwd = path.dirname(temporaryFile(t, "package.json"));
+  const run = (program, ...args) => promisify(execFile)(program, args, { cwd, timeout: 60_000 });
+  const files = { "package.json": "{}", "program.mjs": PROGRAM, "consumer.mts": CONSUMER, "consumer.cts": CONSUMER };
+  for (const [name, text] of Object.entries(files)) fs.writeFileSync(path.join(cwd, name), text);
+  const tarball = (await run(`${library}/build`, cwd)).stdout.trim();
+  assert.match(tarball, /^parley-client-[1-9].*\.tgz$/);
+  await run("npm", "install", "--offline", "--no-audit", "--no-fund", `./${tarball}`);
+  fs.symlinkSync(`${library}/node_modules/zod`, `${cwd}/node_modules/zod`);
+
+  const node = await fakeNode(t, () => ({ headers: { etag: '"1"', "parley-stable": true }, body: { pool: 20 } }));
+  assert.equal((await run(process.execPath, "program.mjs", node.url)).stdout, "20 true\n");
+  const options = ["--strict", "--noEmit", "--skipLibCheck", "--module", "node16", "consumer.mts", "consumer.cts"];
+  await run(`${library}/node_modules/.bin/tsc`, ...options);
+});
