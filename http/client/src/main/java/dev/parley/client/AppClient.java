@@ -1,18 +1,31 @@
 package dev.parley.client;
 
+import dev.parley.client.config.RequestedLayers;
 import java.util.List;
 import java.util.function.Consumer;
 
 /** The configuration of one application, merged from the layers of its profiles. Get one from {@link ParleyClient#app}. */
 public final class AppClient {
     private final BindingContext bindings;
-    private final String application;
-    private final List<String> profiles;
+    private final RequestedLayers requested;
+    private final boolean keepsValues;
 
     AppClient(BindingContext bindings, String application, List<String> profiles) {
+        this(bindings, new RequestedLayers(application, profiles.isEmpty() ? List.of("default") : profiles), false);
+    }
+
+    private AppClient(BindingContext bindings, RequestedLayers requested, boolean keepsValues) {
         this.bindings = bindings;
-        this.application = application;
-        this.profiles = profiles.isEmpty() ? List.of("default") : profiles;
+        this.requested = requested;
+        this.keepsValues = keepsValues;
+    }
+
+    /**
+     * Returns a client whose bindings keep their values and their cache when the application's own layers lose their last entry. They
+     * report that change as rejected. Every other deletion arrives, and so does the revert of a roll-out of the application's first values.
+     */
+    public AppClient keepingValuesIfDeleted() {
+        return new AppClient(bindings, requested, true);
     }
 
     /**
@@ -31,7 +44,7 @@ public final class AppClient {
      * @throws RuntimeException what {@code type} or {@code apply} threw for the first value, unless a cached value could take its place
      */
     public <T> ConfigBinding<T> bind(String path, Class<T> type, Consumer<? super T> apply) {
-        var source = new LayersSource(bindings.nodes(), application, profiles, path, type);
+        var source = new LayersSource(bindings.nodes(), requested, keepsValues, path, type);
         return ConfigBinding.open(source, bindings, type, apply);
     }
 

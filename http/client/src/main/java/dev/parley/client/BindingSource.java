@@ -5,6 +5,7 @@ import dev.parley.client.config.BoundState;
 import dev.parley.client.instance.PollReply;
 import dev.parley.client.instance.PollRequest;
 import java.time.Duration;
+import java.util.List;
 
 /** Where a {@link ConfigBinding} gets its values from. One thread at a time reads from a source; any thread may close it. */
 interface BindingSource extends AutoCloseable {
@@ -24,6 +25,16 @@ interface BindingSource extends AutoCloseable {
 
     /** Whether the program should be given the next state. */
     boolean isUpdate(BoundState previous, BoundState next);
+
+    /** What the program's operator should know about a state, such as a profile without entries. */
+    default List<String> warnings(BoundState state) {
+        return List.of();
+    }
+
+    /** Whether the next state has lost the whole application, and the program has asked to keep its values in that case. */
+    default boolean hasVanished(BoundState lastStable, BoundState next) {
+        return false;
+    }
 
     @Override
     default void close() {}

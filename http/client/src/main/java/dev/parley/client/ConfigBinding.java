@@ -11,6 +11,7 @@ import dev.parley.client.instance.InstanceSession.Offer;
 import dev.parley.client.instance.ReportLedger.Account;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,6 +25,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ConfigBinding.class.getName());
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
     private static final int FAILURES_TO_REJECT = 3;
+    private static final String VANISHED = "all entries of the application were deleted";
 
     private final BindingSource source;
     private final RejectionReasons reasons;
@@ -62,6 +64,9 @@ public final class ConfigBinding<T> implements AutoCloseable {
 
     /** Why the program refused {@link #seen}, if it did and that state is stable. */
     private Optional<String> standingRefusal = Optional.empty();
+
+    /** The warnings about the last offer, which are logged only when they change. */
+    private List<String> warnings = List.of();
 
     /** @param version null if the state comes from the cache */
     private record Applied<T>(
@@ -187,6 +192,11 @@ public final class ConfigBinding<T> implements AutoCloseable {
             return;
         }
         setExitHook(!first.version().isStable());
+        warnAbout(first);
+        if (hasVanished(first) && fallBack("starting with", VANISHED)) {
+            session.rejected(first.version(), VANISHED);
+            return;
+        }
         try {
             tryOut(first);
         } catch (RuntimeException | Error refusal) {
@@ -251,6 +261,11 @@ public final class ConfigBinding<T> implements AutoCloseable {
 
     private void update(Offer<BoundState> offer) {
         setExitHook(!offer.version().isStable());
+        warnAbout(offer);
+        if (hasVanished(offer)) {
+            keepValues(offer);
+            return;
+        }
         BoundState previous = Objects.requireNonNull(seen);
         boolean isUpdate = source.isUpdate(previous, offer.config());
         seen = offer.config();
@@ -270,6 +285,31 @@ public final class ConfigBinding<T> implements AutoCloseable {
                 // It has been reported, and the previous value stays in use.
             }
         }
+    }
+
+    private void warnAbout(Offer<BoundState> offer) {
+        List<String> previous = warnings;
+        warnings = source.warnings(offer.config());
+        if (!warnings.equals(previous)) {
+            warnings.forEach(warning -> LOG.log(Level.WARNING, warning));
+        }
+    }
+
+    private boolean hasVanished(Offer<BoundState> offer) {
+        return lastStable.isPresent() && source.hasVanished(lastStable.get(), offer.config());
+    }
+
+    /** The program never sees the offer, so the next one is compared with what the program saw before it. */
+    private void keepValues(Offer<BoundState> offer) {
+        ConfigVersion running = applied().version();
+        if (running != null && !running.isStable() && offer.version().isStable()) {
+            // The roll-out whose values the program has was reverted, and those values must not outlive it.
+            standingRefusal = Optional.empty();
+            fallBack("reverting to", VANISHED);
+        } else {
+            LOG.log(Level.WARNING, "keeping the values of " + source.name() + ": " + VANISHED);
+        }
+        session.rejected(offer.version(), VANISHED);
     }
 
     /** Gives the program an offer, and reports the result. Throws whatever the type or the program throws to refuse it. */

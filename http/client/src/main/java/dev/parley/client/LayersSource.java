@@ -6,6 +6,7 @@ import dev.parley.client.bind.OverriddenValues;
 import dev.parley.client.bind.ValueBinder;
 import dev.parley.client.bind.VerbatimJson;
 import dev.parley.client.config.BoundState;
+import dev.parley.client.config.RequestedLayers;
 import dev.parley.client.failover.ClientRequest;
 import dev.parley.client.instance.PollReply;
 import dev.parley.client.instance.PollRequest;
@@ -28,14 +29,19 @@ final class LayersSource implements BindingSource {
     private static final String SEALED = "parley-sealed:";
 
     private final Nodes nodes;
+    private final RequestedLayers requested;
+    private final boolean keepsValues;
     private final String name;
     private final String target;
     private final String path;
     private final Class<?> type;
 
-    LayersSource(Nodes nodes, String application, List<String> profiles, String path, Class<?> type) {
-        String joined = String.join(",", profiles);
+    LayersSource(Nodes nodes, RequestedLayers requested, boolean keepsValues, String path, Class<?> type) {
+        String application = requested.application();
+        String joined = String.join(",", requested.profiles());
         this.nodes = nodes;
+        this.requested = requested;
+        this.keepsValues = keepsValues;
         this.name = path + " of " + application + " [" + joined + "]";
         this.target =
                 "/v1/config-apps/" + ClientRequest.encode(application) + "?profiles=" + ClientRequest.encode(joined);
@@ -130,5 +136,15 @@ final class LayersSource implements BindingSource {
     @Override
     public boolean isUpdate(BoundState previous, BoundState next) {
         return !next.fragments().equals(previous.fragments());
+    }
+
+    @Override
+    public List<String> warnings(BoundState state) {
+        return requested.warnings(state);
+    }
+
+    @Override
+    public boolean hasVanished(BoundState lastStable, BoundState next) {
+        return keepsValues && requested.hasApplication(lastStable) && !requested.hasApplication(next);
     }
 }
