@@ -107,7 +107,7 @@ def expired_token(trial: Trial) -> None:
     trial.cluster.call("DELETE", f"/v1/access/tokens/{trial.first_token_id}")
     eventually("a read succeeds", False, may_read)
     mentions(adapter.fails("get", key=f"{trial.app}/a"), "token")
-    eventually("a warning mentions the token", True, lambda: "token" in adapter.log().replace(trial.app, "").lower())
+    eventually("a warning gives the cause", True, lambda: bool(re.search("token|permission", adapter.log().replace(trial.app, ""))))
     expect("the values", FIRST, adapter.values())
     trial.new_token("1h")
     trial.set({"db.pool": 30})

@@ -107,12 +107,13 @@ def run_suite(libraries: list[str], only: str, work: Path) -> int:
         return selected
 
     began = time.monotonic()
-    installed = [library for library in libraries if install(library, work)]
-    print(f"installed after {time.monotonic() - began:.0f} s")
     try:
-        cluster.start()
+        with ThreadPoolExecutor() as pool:
+            installations = {library: pool.submit(install, library, work) for library in libraries}
+            cluster.start()
+        installed = [library for library, installation in installations.items() if installation.result()]
         cluster.call("PUT", "/v1/config/orders/prod/db/pool", 20)
-        print(f"the cluster is ready after {time.monotonic() - began:.0f} s")
+        print(f"the libraries and the cluster are ready after {time.monotonic() - began:.0f} s")
         advance(select(CASES), CASES_AT_ONCE)
         for event, cases in EVENTS.items():
             if selected := select(cases):
