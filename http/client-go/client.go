@@ -1,0 +1,106 @@
+// Package parley is a client for Parley, a key-value and configuration store.
+//
+// A program needs one [Client]. [Bind] keeps a struct up to date with the configuration of an application, and takes
+// part in its roll-outs. The methods of Client read, write and watch keys, and acquire locks. Every call fails over
+// between the nodes of the cluster.
+package parley
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"sync"
+	"time"
+)
+
+// closeTimeout limits how long Close waits for the last reports and for the program's callbacks.
+const closeTimeout = 10 * time.Second
+
+// A Client talks to one cluster. It is safe for concurrent use.
+type Client struct {
+	name    string
+	timeout time.Duration
+	log     *slog.Logger
+	cluster *cluster
+
+	// Every call, binding, watch and lock is a task. Close cancels ctx, and then waits for the tasks.
+	ctx    context.Context
+	cancel context.CancelCauseFunc
+	mu     sync.Mutex // orders the start of a task before or after Close
+	tasks  sync.WaitGroup
+}
+
+// New checks the settings and their files, and returns a client. It does not contact the cluster.
+func New(settings Settings) (*Client, error) {
+	s, err := settings.resolve()
+	if err != nil {
+		return nil, &Error{cause: err}
+	}
+	c := &Client{name: s.name(), timeout: s.Timeout, log: s.Logger, cluster: newCluster(s)}
+	c.ctx, c.cancel = context.WithCancelCause(context.Background())
+	return c, nil
+}
+
+// Close cancels all calls, closes the bindings and watches, releases the locks, and waits until their goroutines have
+// ended. It fails only if a callback of the program is still running after ten seconds.
+func (c *Client) Close() error {
+	c.mu.Lock()
+	c.cancel(ErrClosed)
+	c.mu.Unlock()
+	closed := make(chan struct{})
+	go func() {
+		defer close(closed)
+		c.tasks.Wait()
+		c.cluster.close()
+	}()
+	return awaitClosed(closed)
+}
+
+// begin starts a task, whose context ends with the parent or with the client. The task must call end.
+func (c *Client) begin(parent context.Context) (ctx context.Context, end func()) {
+	ctx, cancel := context.WithCancelCause(parent)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.ctx.Err() != nil {
+		cancel(ErrClosed)
+		return ctx, func() {}
+	}
+	c.tasks.Add(1)
+	stop := context.AfterFunc(c.ctx, func() { cancel(ErrClosed) })
+	return ctx, sync.OnceFunc(func() {
+		stop()
+		cancel(ErrClosed)
+		c.tasks.Done()
+	})
+}
+
+// call sends a request as a task, within the client's timeout.
+func (c *Client) call(ctx context.Context, req request) (*response, error) {
+	ctx, end := c.begin(ctx)
+	defer end()
+	ctx, cancel := context.WithTimeout(ctx, c.timeout)
+	defer cancel()
+	return c.cluster.send(ctx, req)
+}
+
+func awaitClosed(closed <-chan struct{}) error {
+	timer := time.NewTimer(closeTimeout)
+	defer timer.Stop()
+	select {
+	case <-closed:
+		return nil
+	case <-timer.C:
+		return errors.New("parley: a callback is still running")
+	}
+}
+
+// sleep waits for d, and reports whether ctx is still live.
+func sleep(ctx context.Context, d time.Duration) bool {
+	timer := time.NewTimer(d)
+	defer timer.Stop()
+	select {
+	case <-ctx.Done():
+	case <-timer.C:
+	}
+	return ctx.Err() == nil
+}

@@ -1,0 +1,101 @@
+package parley
+
+import (
+	"crypto/tls"
+	"encoding/pem"
+	"errors"
+	"fmt"
+	"io"
+	"log"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"runtime"
+	"strings"
+	"testing"
+	"time"
+)
+
+// This test is not parallel, because it looks at all goroutines.
+func TestCloseLeavesNoGoroutines(t *testing.T) {
+	config, locks := newConfigNode(`{"db.pool":20}`), &lockNode{}
+	mux := http.NewServeMux()
+	mux.Handle("/v1/config-apps/", config)
+	mux.Handle("/v1/watch", stream(true, bookmark(1)))
+	mux.Handle("/", locks)
+	client := connect(t, serve(t, mux.ServeHTTP), unreachable(t))
+	_, err := Bind(ctx, client, orders())
+	is(t, err, nil)
+	watcher, err := client.Watch(ctx, "", 0)
+	is(t, err, nil)
+	lock, err := client.Lock(ctx, "printer", 0)
+	is(t, err, nil)
+
+	is(t, client.Close(), nil)
+
+	equal(t, strings.Contains(config.polls.String(), "leaving"), true)
+	equal(t, strings.Contains(locks.requests.String(), "DELETE /v1/leases/1"), true)
+	equal(t, lock.Context().Err() != nil, true)
+	_, err = watcher.Next(ctx)
+	is(t, err, ErrClosed)
+	_, err = client.Get(ctx, "a")
+	is(t, err, ErrClosed)
+	eventually(t, "the goroutines to end", func() bool {
+		buffer := make([]byte, 1<<20)
+		stacks := string(buffer[:runtime.Stack(buffer, true)])
+		return !strings.Contains(stacks, "parley.(*") && !strings.Contains(stacks, "parley.Bind") &&
+			!strings.Contains(stacks, "persistConn")
+	})
+}
+
+func TestBadSettingsAreRefusedWithoutQuotingSecrets(t *testing.T) {
+	for want, settings := range map[string]Settings{
+		"endpoint 2 must be a URL":    {Endpoints: []string{"a:1", "https://me:hunter2@b"}},
+		"endpoint 1 must be a URL":    {Endpoints: []string{"ftp://a"}},
+		"must contain the line":       {AccessFile: tempFile(t, "hunter2")},
+		"cannot read the access file": {AccessFile: t.TempDir()},
+		"contains no certificate":     {CAFile: tempFile(t, "hunter2")},
+		"cannot load the certificate": {CertificateFile: tempFile(t, "hunter2")},
+		"name with optional labels":   {Instance: "web 1"},
+		"at most two minutes":         {Timeout: time.Hour},
+	} {
+		_, err := New(settings)
+		if text := fmt.Sprint(err); !strings.Contains(text, want) || strings.Contains(text, "hunter2") {
+			t.Errorf("got %v, want %q", err, want)
+		}
+	}
+}
+
+func TestReplacedTokenIsUsed(t *testing.T) {
+	t.Parallel()
+	var seen record
+	file := tempFile(t, "Authorization: Bearer parley_one\r\n")
+	client, _ := connectWith(t, Settings{AccessFile: file, Endpoints: []string{
+		serve(t, func(w http.ResponseWriter, r *http.Request) {
+			fmt.Fprintln(&seen, r.Header.Get("Authorization"))
+			written(w, r)
+		}),
+	}})
+	is(t, client.Delete(ctx, "a"), nil)
+	is(t, os.WriteFile(file, []byte("eyJ.two.x"), 0o600), nil)
+	is(t, client.Delete(ctx, "a"), nil)
+	equal(t, seen.String(), "Bearer parley_one\nBearer eyJ.two.x\n")
+}
+
+func TestOnlyTheGivenCAIsTrusted(t *testing.T) {
+	t.Parallel()
+	server := httptest.NewUnstartedServer(http.HandlerFunc(written))
+	server.Config.ErrorLog = log.New(io.Discard, "", 0)
+	server.StartTLS()
+	t.Cleanup(server.Close)
+
+	patient := within(t, 20*time.Second)
+	err := connect(t, server.URL).Delete(patient, "a")
+	equal(t, errors.As(err, new(*tls.CertificateVerificationError)), true)
+	equal(t, errors.Is(err, ErrUnknownOutcome), false)
+	is(t, patient.Err(), nil)
+
+	ca := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})
+	client, _ := connectWith(t, Settings{Endpoints: []string{server.URL}, CAFile: tempFile(t, string(ca))})
+	is(t, client.Delete(ctx, "a"), nil)
+}

@@ -1,0 +1,3 @@
+module dev.parley/parley
+
+go 1.22

@@ -1,0 +1,85 @@
+package parley
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"net/url"
+	"strings"
+	"time"
+)
+
+// legacyRecheck is how often a client of a cluster with nodes of version 1.0 checks for an upgrade.
+const legacyRecheck = 5 * time.Minute
+
+// A poller sends the request of an instance, which reads an application and reports on the previous response.
+type poller struct {
+	cluster  *cluster
+	path     string
+	query    url.Values
+	session  string
+	legacyAt time.Time // when a node last ignored a verdict
+}
+
+func newPoller(c *cluster, application string, profiles []string) *poller {
+	query := url.Values{"secrets": {"open"}}
+	if len(profiles) > 0 {
+		query.Set("profiles", strings.Join(profiles, ","))
+	}
+	return &poller{cluster: c, path: "/v1/config-apps/" + escape(application), query: query, session: randomID()}
+}
+
+// longHold is the wait of an idle poll. It delays the move from a silent node, so it is short if there are several.
+func (p *poller) longHold() time.Duration {
+	if len(p.cluster.nodes) > 1 {
+		return 10 * time.Second
+	}
+	return 30 * time.Second
+}
+
+// poll makes one attempt. If nothing has changed within hold, the version has no body.
+func (p *poller) poll(ctx context.Context, node int32, r report, hold time.Duration) (*version, *Error) {
+	req := newRequest(http.MethodGet, p.path)
+	req.query, req.hold = p.query, hold
+	if hold > 0 {
+		req.header.Set("Prefer", fmt.Sprintf("wait=%.0f", hold.Seconds()))
+	}
+	// A node of 1.0 ignores verdicts. The client sends it no name, and so gets only stable values.
+	anonymous := time.Since(p.legacyAt) < legacyRecheck
+	if anonymous {
+		r = report{etag: r.etag}
+	} else {
+		req.header.Set("Parley-Client", p.cluster.settings.Instance)
+		req.header.Set("Parley-Session", p.session)
+	}
+	r.addTo(req.header)
+	res, err := p.cluster.sendTo(ctx, node, req)
+	if err != nil {
+		return nil, err
+	}
+	stable := res.header.Get("Parley-Stable")
+	if stable == "" && !anonymous {
+		p.legacyAt = time.Now()
+		return p.poll(ctx, node, r, 0)
+	}
+	v := &version{etag: res.header.Get("ETag"), stable: stable != "false", missing: res.header.Get("Parley-Missing")}
+	if res.status == http.StatusNotModified && r.etag != "" {
+		return v, nil
+	}
+	if _, err := parseValues(res.body); err != nil || v.etag == "" {
+		p.legacyAt = time.Time{}
+		p.cluster.leave(node)
+		return nil, errorf("%s: %w", p.cluster.nodes[node], errNotParley)
+	}
+	v.body = res.body
+	return v, nil
+}
+
+// deliver tries the nodes in turn until one has taken the report.
+func (p *poller) deliver(ctx context.Context, r report) (v *version, err error) {
+	err = p.cluster.retry(ctx, func(node int32) (failure *Error) {
+		v, failure = p.poll(ctx, node, r, 0)
+		return failure
+	})
+	return v, err
+}
