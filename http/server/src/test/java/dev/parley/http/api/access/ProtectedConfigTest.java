@@ -52,6 +52,7 @@ final class ProtectedConfigTest {
     private static final Set<String> ALLOWED_ROUTES = Set.of(
             "POST /v1/config-acks",
             "POST /v1/config-trials",
+            "POST /v1/config-plans",
             "POST /v1/config-seals",
             "POST /v1/config-rollouts/<id>:pause",
             "POST /v1/config-rollouts/<id>:abort",
