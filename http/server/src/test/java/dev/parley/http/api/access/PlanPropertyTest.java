@@ -14,13 +14,11 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -113,7 +111,7 @@ final class PlanPropertyTest {
         if (reply.status() / 100 == 4 || !reply.json().has("effect")) {
             return false; // for example an entry below another one, or the undo of an entry that has changed again
         }
-        boolean keepsDeliverable = kind == Kind.SET || (kind == Kind.PROMOTE && !copiesConflict(intent, reply.json()));
+        boolean keepsDeliverable = kind == Kind.SET || kind == Kind.PROMOTE;
         List<Reader> deliverable = state.values().keySet().stream()
                 .filter(reader -> keepsDeliverable && variables(reader).status() == 200)
                 .toList();
@@ -123,21 +121,6 @@ final class PlanPropertyTest {
             assertEquals(200, variables.status(), () -> reader + ": " + variables.body() + "\n" + step);
         }
         return true;
-    }
-
-    /** Whether the source layer itself has several spellings of a name, and the plan warns that their values differ. */
-    private boolean copiesConflict(JsonNode intent, JsonNode plan) {
-        String source = intent.at("/promote/application").asText() + "/"
-                + intent.at("/promote/from").asText() + "/";
-        List<String> names = state.entries()
-                .propertyStream()
-                .filter(entry -> entry.getKey().startsWith(source))
-                .flatMap(entry -> entry.getValue().isObject()
-                        ? namesOf(entry.getValue()).stream().map(member -> entry.getKey() + member)
-                        : Stream.of(entry.getKey()))
-                .map(path -> path.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", ""))
-                .toList();
-        return hasDuplicates(names) && warns(plan, "other-spelling");
     }
 
     private static boolean warns(JsonNode plan, String type) {
