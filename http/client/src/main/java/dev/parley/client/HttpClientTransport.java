@@ -17,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -59,6 +60,11 @@ final class HttpClientTransport implements NodeTransport {
         return UUID.randomUUID().toString();
     }
 
+    private static boolean isCausedByCertificate(Throwable failure) {
+        Throwable cause = failure.getCause();
+        return cause != null && (cause instanceof CertificateException || isCausedByCertificate(cause));
+    }
+
     private final class PooledExchange implements Exchange {
         private final URI node;
         private final HttpRequest request;
@@ -96,6 +102,10 @@ final class HttpClientTransport implements NodeTransport {
 
         @Override
         public String describe(IOException failure) {
+            if (failure instanceof SSLHandshakeException && isCausedByCertificate(failure)) {
+                return "could not verify the certificate of " + node + "; check the CA file and the host name ("
+                        + failure.getMessage() + ")";
+            }
             boolean isLate = failure instanceof SocketTimeoutException;
             if (cancelIfUnsent()) {
                 return "could not connect to " + node + (isLate ? " in time" : " (" + failure + ")");

@@ -20,7 +20,7 @@ public record RequestedLayers(String application, List<String> profiles) {
                     "the application " + application + " has no entries in _base or " + String.join(" or ", profiles));
         }
         for (String profile : profiles) {
-            if (!profile.equals("default")
+            if (!List.of("default", "_base").contains(profile)
                     && state.layers().keySet().stream().noneMatch(prefix -> prefix.endsWith("/" + profile + "/"))) {
                 warnings.add("the profile " + profile + " has no entries for " + application + "; check the spelling");
             }
