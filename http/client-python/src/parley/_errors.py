@@ -1,0 +1,34 @@
+"""The library's errors. No message contains a token or a stored value."""
+
+from typing import Literal
+
+
+class ParleyError(Exception):
+    """A request failed."""
+
+    status: int | None = None
+    """The HTTP status, if a node refused the request."""
+    type: str | None = None
+    """The type of that refusal, such as `fenced`."""
+    outcome: Literal["not-applied", "unknown"] = "not-applied"
+    """Whether a write may have happened."""
+
+
+class UnavailableError(ParleyError, ConnectionError):
+    """No node served the request in time."""
+
+
+class AccessError(ParleyError, PermissionError):
+    """The credentials are unreadable, invalid or insufficient."""
+
+
+class ConflictError(ParleyError):
+    """A write's condition or fence did not hold."""
+
+
+class ConfigError(ParleyError, ValueError):
+    """The program rejected the configuration at its start."""
+
+
+class LockTimeoutError(ParleyError, TimeoutError):
+    """Others held the lock for the whole wait."""

@@ -1,0 +1,148 @@
+"""Keys and their watches."""
+
+import base64
+import contextlib
+import uuid
+from collections import deque
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass, field
+from typing import Literal
+from urllib.parse import quote
+
+from ._errors import ParleyError
+from ._failover import Cluster
+from ._http import CancelledError, Reply
+from ._lock import Lock
+
+_WATCH_WAIT = 4
+
+
+@dataclass(frozen=True)
+class Entry:
+    key: str
+    value: bytes = field(repr=False)
+    revision: int
+    """The revision of the key's last change."""
+
+    @property
+    def text(self) -> str:
+        return self.value.decode()
+
+
+@dataclass(frozen=True)
+class Change(Entry):
+    """An event of a watch. The value of a deletion is empty."""
+
+    type: Literal["put", "delete"]
+
+
+class Watch:
+    """Iterates over the changes below a prefix, each once and in order. After an error, iterating again resumes it."""
+
+    def __init__(self, cluster: Cluster, prefix: str, start: int | None) -> None:
+        self._cluster = cluster
+        self._target = f"/v1/watch?prefix={quote(prefix, safe='')}&base64"
+        self._pending: deque[Change] = deque()
+        self._closed = False
+        self._next = start or 0
+        if start is None:
+            self._poll("&wait=0s", 0)
+
+    def __iter__(self) -> "Watch":
+        return self
+
+    def __next__(self) -> Change:
+        with contextlib.suppress(CancelledError):
+            while not self._closed:
+                if self._pending:
+                    return self._pending.popleft()
+                self._poll(f"&from={self._next}&wait={_WATCH_WAIT}s", _WATCH_WAIT)
+                if not self._pending and len(self._cluster.nodes) > 1:
+                    # A node that is cut off from the cluster still serves watches. This request moves away from it.
+                    with contextlib.suppress(ParleyError):
+                        self._cluster.send("GET", "/readyz", timeout=3, cancelled=lambda: self._closed)
+        raise StopIteration
+
+    def _poll(self, query: str, hold: int) -> None:
+        headers = {"Accept": "application/json"}
+        reply = self._cluster.send("GET", self._target + query, headers, hold=hold, cancelled=lambda: self._closed)
+        page = reply.json()
+        self._pending.extend(
+            Change(event["key"], base64.b64decode(event.get("value_base64", "")), page["revision"], event["type"])
+            for event in page["events"]
+        )
+        self._next = max(self._next, page["next"])
+
+    def close(self) -> None:
+        """Ends the iteration. Any thread may call this."""
+        self._closed = True
+
+    def __enter__(self) -> "Watch":
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.close()
+
+
+class Keys:
+    """The key-value store, as `Client.keys`."""
+
+    def __init__(self, cluster: Cluster, on_watch: Callable[[Watch], None]) -> None:
+        self._cluster, self._on_watch = cluster, on_watch
+
+    def get(self, key: str) -> Entry | None:
+        try:
+            reply = self._send("GET", key, {})
+        except ParleyError as error:
+            if error.type == "no-such-key":
+                return None
+            raise
+        return Entry(key, reply.body, int(reply.headers["ETag"].strip('W/"')))
+
+    def put(self, key: str, value: str | bytes, *, if_revision: int | None = None, lock: Lock | None = None) -> int:
+        """Returns the revision of the write. With `if_revision=0`, the key must not exist."""
+        headers = _write_headers(if_revision, lock)
+        if isinstance(value, str):
+            value, headers["Content-Type"] = value.encode(), "text/plain; charset=utf-8"
+        elif not isinstance(value, bytes):
+            raise TypeError(f"a value must be str or bytes, not {type(value).__name__}")
+        return int(self._send("PUT", key, headers, value).json()["revision"])
+
+    def delete(self, key: str, *, if_revision: int | None = None, lock: Lock | None = None) -> bool:
+        """Returns whether the key existed."""
+        return self._send("DELETE", key, _write_headers(if_revision, lock)).headers.get("Parley-Deleted") != "0"
+
+    def list(self, prefix: str) -> Iterator[Entry]:
+        """Iterates over the keys with this prefix, all as of one revision, and reads one page at a time."""
+        target, after = f"/v1/kv?prefix={quote(prefix, safe='')}&base64&limit=1000", ""
+        while True:
+            page = self._cluster.send("GET", target + after).json()
+            for item in page["items"]:
+                yield Entry(item["key"], base64.b64decode(item["value_base64"]), item["mod_revision"])
+            if not page["next"]:
+                return
+            after = f"&after={quote(page['next'], safe='')}"
+
+    def watch(self, prefix: str, *, start: int | None = None) -> Watch:
+        """Watches from the revision `start`, or else from the moment of this call."""
+        watch = Watch(self._cluster, prefix, start)
+        self._on_watch(watch)
+        return watch
+
+    def _send(self, method: str, key: str, headers: dict[str, str], body: bytes = b"") -> Reply:
+        if not key:
+            raise ValueError("a key must not be empty")
+        path = "/v1/kv/" + quote(key).replace(".", "%2E")
+        # The node compares the paths, because a proxy that merges slashes or resolves dots would change the key.
+        if "//" in path or "/%2E" in path:
+            headers["Parley-Path"] = path
+        return self._cluster.send(method, path, headers, body)
+
+
+def _write_headers(if_revision: int | None, lock: Lock | None) -> dict[str, str]:
+    headers = {"Idempotency-Key": uuid.uuid4().hex, "Parley-Fence": lock.fence if lock else ""}
+    if if_revision == 0:
+        headers["If-None-Match"] = "*"
+    elif if_revision is not None:
+        headers["If-Match"] = f'"{if_revision:d}"'
+    return headers

@@ -1,0 +1,143 @@
+"""Sends the requests of an Instance on a thread of its own, so that a slow callback never delays a report."""
+
+import json
+import logging
+import threading
+import time
+import uuid
+from collections.abc import Callable
+
+from ._errors import ParleyError
+from ._failover import Cluster
+from ._http import CancelledError, Reply
+from ._instance import Instance, Poll, Version
+
+_log = logging.getLogger("parley")
+
+# How long a poll waits for a health check before it says "trying". The node waits longer than this.
+_CHECK_GRACE = 5.0
+# Prevents a busy loop behind a proxy that answers a long poll at once.
+_POLL_SPACING = 0.5
+_RETRY_DELAY = 1.0
+_UPGRADE_CHECK_INTERVAL = 600.0
+
+
+class Session:
+    """One process's polls for one application. `changed` guards the instance and the public fields."""
+
+    def __init__(self, cluster: Cluster, application: str, target: str, on_access: Callable[[bool], None]) -> None:
+        """`on_access` is called when access is denied, and when it is granted again."""
+        self.instance = Instance()
+        self.changed = threading.Condition()
+        self.failure: ParleyError | None = None
+        self.missing: list[str] = []
+        self.closed = False
+        self._cluster, self._application, self._target, self._on_access = cluster, application, target, on_access
+        self._id = uuid.uuid4().hex
+        self._anonymous_until = 0.0
+        self._denied = False
+
+    def run(self, first_timeout: float) -> None:
+        timeout = first_timeout
+        while poll := self._await_next():
+            began = time.monotonic()
+            try:
+                named = began >= self._anonymous_until
+                reply = self._send(poll, named, timeout)
+                if named and "Parley-Stable" not in reply.headers:
+                    # Version 1.0 expects separate reports from a named client, and gives others the stable values.
+                    self._anonymous_until = time.monotonic() + _UPGRADE_CHECK_INTERVAL
+                    continue
+                self._succeeded(poll, reply)
+                pause = _POLL_SPACING - (time.monotonic() - began) if poll.waits else 0
+            except CancelledError:
+                continue
+            except ParleyError as error:
+                self._failed(error)
+                pause = _RETRY_DELAY
+            timeout = self._cluster.timeout
+            self._pause(poll, pause)
+
+    def close(self) -> None:
+        """Announces an orderly stop, so that the next start does not look like the recovery from a crash."""
+        with self.changed:
+            self.instance.leaving = True
+            self.changed.notify_all()
+            self.changed.wait_for(lambda: self.closed or not self.instance.owes_report(), min(9, self._cluster.timeout))
+            self.changed.wait_for(lambda: self.closed or self.failure or not self.instance.next(), 1)
+            self.closed = True
+            self.changed.notify_all()
+
+    def _await_next(self) -> Poll | None:
+        with self.changed:
+            self.changed.wait_for(lambda: self.closed or not self.instance.needs_check(), _CHECK_GRACE)
+            return None if self.closed else self.instance.next()
+
+    def _pause(self, last: Poll, seconds: float) -> None:
+        with self.changed:
+            self.changed.wait_for(lambda: self.closed or self.instance.is_outdated(last), seconds)
+            if self.failure:
+                self.instance.expire_check()
+                self.changed.notify_all()
+
+    def _send(self, poll: Poll, named: bool, timeout: float) -> Reply:
+        def headers(sent: Poll) -> dict[str, str]:
+            if named:
+                return {**sent.headers(), "Parley-Session": self._id}
+            return {"If-None-Match": sent.headers()["If-None-Match"], "Parley-Client": ""}
+
+        def cancelled() -> bool:
+            with self.changed:
+                return self.closed or (poll.waits and self.instance.is_outdated(poll))
+
+        # A silent node is noticed only after a poll's time is up, so polls are shorter if another node could take over.
+        # After a failure the poll does not wait, so that the recovery shows at once.
+        hold = 0 if self.failure or not poll.waits else 10 if len(self._cluster.nodes) > 1 else 30
+        return self._cluster.send(
+            "GET",
+            self._target,
+            {**headers(poll), "Prefer": f"wait={hold}" if hold else ""},
+            timeout=timeout,
+            hold=hold,
+            retry_headers=headers(poll.for_retry()),
+            cancelled=cancelled,
+        )
+
+    def _succeeded(self, poll: Poll, reply: Reply) -> None:
+        etag, stable = reply.headers.get("ETag", ""), reply.headers.get("Parley-Stable")
+        version = None
+        if reply.status != 304:
+            values = reply.json()
+            if not etag or (not values and reply.body.strip() != b"{}"):
+                raise ParleyError(f"the response for {self._application} is not a configuration")
+            missing = [item.strip() for item in reply.headers.get("Parley-Missing", "").split(",") if item.strip()]
+            self._note_missing(missing)
+            version = Version(json.dumps(values, sort_keys=True), stable != "false", "application" in missing, etag)
+        if self._denied:
+            self._denied = False
+            self._on_access(True)
+        with self.changed:
+            if version:
+                self.instance.received(poll, version)
+            else:
+                self.instance.unchanged(poll, etag)
+            self.failure = None
+            self.changed.notify_all()
+
+    def _note_missing(self, items: list[str]) -> None:
+        names = {"application": f"the application {self._application}"}
+        missing = [names.get(item, item.replace("profile:", "the profile ")) for item in items]
+        if missing and missing != self.missing:
+            _log.warning("the configuration of %s has no entries for %s", self._application, " or ".join(missing))
+        self.missing = missing
+
+    def _failed(self, error: ParleyError) -> None:
+        newly_denied = error.status in (401, 403) and not self._denied
+        if newly_denied:
+            self._denied = True
+            self._on_access(False)
+        if newly_denied or self.failure is None:
+            _log.warning("cannot read the configuration of %s: %s", self._application, error)
+        with self.changed:
+            self.failure = error
+            self.changed.notify_all()

@@ -1,0 +1,82 @@
+"""Each program runs in a process of its own, because a fork would copy the test's node."""
+
+import os
+import subprocess
+import sys
+import textwrap
+from pathlib import Path
+
+from fake_node import LockService, eventually
+
+import parley
+
+
+def start(node, program):
+    environment = os.environ | {"PARLEY_ENDPOINT": node.url, "PYTHONPATH": str(Path(parley.__file__).parents[1])}
+    prelude = "import os, signal, sys, threading, time, parley\nsignal.alarm(20)\nclient = parley.Client()\n"
+    command = [sys.executable, "-u", "-c", prelude + textwrap.dedent(program)]
+    return subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, text=True)
+
+
+def test_a_child_follows_with_its_own_session_and_leaves_at_its_exit(node):
+    program = """
+        changed = threading.Event()
+        binding = client.bind("orders", on_change=lambda values: values["db.pool"] == 30 and changed.set())
+        # Another thread may hold the binding's locks at the moment of a fork.
+        with binding._cache_lock:
+            child = os.fork()
+            if not child:
+                signal.alarm(20)
+                print(changed.wait(10))
+                sys.exit()
+        os.waitpid(child, 0)
+        print(changed.wait(10))
+        """
+
+    def sessions(verdict):
+        return {headers["Parley-Session"] for headers in node.said(verdict)}
+
+    with start(node, program) as process:
+        eventually(lambda: len(sessions("healthy")) == 2)
+        node.publish({"db.pool": 30})
+        assert process.stdout.read().split() == ["True", "True"]
+    assert len(sessions("leaving")) == 2
+
+
+def test_a_child_inherits_neither_a_lock_nor_a_connection(node):
+    program = """
+        with client.lock("printer", ttl=60) as lock:
+            if child := os.fork():
+                os.waitpid(child, 0)
+            else:
+                client.keys.put("child", "1")
+            try:
+                print(lock.held, lock.lost.is_set(), client.keys.put("fenced", "1", lock=lock))
+            except parley.ConflictError:
+                print(lock.held, lock.lost.is_set(), "refused")
+        """
+    node.respond = LockService()
+    with start(node, program) as process:
+        assert process.stdout.read().splitlines() == ["False True refused", "True False 1"]
+    assert [request.method for request in node.requests] == ["POST", "POST", "PUT", "PUT", "DELETE"]
+    assert [request.path for request in node.requests if request.port != node.requests[0].port] == ["/v1/kv/child"]
+
+
+def test_a_process_that_a_callback_forks_does_not_follow(node):
+    program = """
+        done, parent = threading.Event(), os.getpid()
+        def on_change(values):
+            if values["db.pool"] == 30 and os.getpid() == parent:
+                if not (child := os.fork()):
+                    time.sleep(0.5)
+                    os._exit(0)
+                os.waitpid(child, 0)
+                done.set()
+        client.bind("orders", on_change=on_change)
+        print("bound")
+        done.wait()
+        """
+    with start(node, program) as process:
+        process.stdout.readline()
+        node.publish({"db.pool": 30})
+    assert len({request.headers["Parley-Session"] for request in node.requests}) == 1
