@@ -146,11 +146,11 @@ def test_a_damaged_cache_is_replaced(client, tmp_path, content):
     assert "db.pool" in (tmp_path / "cache").read_text()
 
 
-def test_denied_access_deletes_the_cache_until_it_is_granted_again(node, client, tmp_path):
+def test_denied_access_deletes_the_cache_until_it_is_granted_again(node, client, tmp_path, caplog):
     cache = tmp_path / "cache"
     binding = client.bind("orders", cache=cache)
-    node.script(problem(401, "unauthenticated"))
-    eventually(lambda: not cache.exists())
+    node.script(problem(403, "forbidden"), problem(401, "unauthenticated"))
+    eventually(lambda: not cache.exists() and "unauthenticated" in caplog.text)
     node.respond = node.poll
     eventually(cache.exists)
     binding.close()

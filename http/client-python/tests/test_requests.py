@@ -145,7 +145,7 @@ def test_the_access_file_is_read_for_each_request_and_never_quoted(node, tmp_pat
         assert SECRET not in str(raised.value)
 
 
-@pytest.mark.parametrize("endpoint", ["ftp://n1", "n1:port", "n1,", "http://[", f"https://me:{SECRET}@n1"])
+@pytest.mark.parametrize("endpoint", ["ftp://n1", "n1:port", "n1,", "a..b", "http://[", f"https://me:{SECRET}@n1"])
 def test_a_malformed_endpoint_is_refused(endpoint):
     with pytest.raises(ValueError, match="must be a URL") as raised:
         parley.Client(endpoint)

@@ -50,7 +50,6 @@ class Binding(Generic[T]):
         self._last_stable = cache.load()
         self._in_use: Version | None = None
         self._failed_late: Version | None = None
-        self._denied = False
         self._value: T
         timeout = min(timeout, _CACHE_AFTER) if self._last_stable else timeout
         self._open_session(timeout)
@@ -87,7 +86,7 @@ class Binding(Generic[T]):
     def _open_session(self, timeout: float) -> None:
         self._session = Session(self._cluster, self._application, self._target, self._set_access)
         self._cache_lock = threading.Lock()
-        self._applying = False
+        self._applying = self._denied = False
         self._spawn("poll", lambda: self._session.run(timeout))
 
     def _follow(self) -> None:

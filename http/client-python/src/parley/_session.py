@@ -132,11 +132,10 @@ class Session:
         self.missing = missing
 
     def _failed(self, error: ParleyError) -> None:
-        newly_denied = error.status in (401, 403) and not self._denied
-        if newly_denied:
+        if error.status in (401, 403) and not self._denied:
             self._denied = True
             self._on_access(False)
-        if newly_denied or self.failure is None:
+        if self.failure is None or (type(self.failure), self.failure.type) != (type(error), error.type):
             _log.warning("cannot read the configuration of %s: %s", self._application, error)
         with self.changed:
             self.failure = error

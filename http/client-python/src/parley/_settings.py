@@ -31,7 +31,7 @@ def parse_endpoints(given: str | Sequence[str] | None) -> list[SplitResult]:
         url = text.strip().rstrip("/")
         try:
             node = urlsplit(url if "://" in url else f"http://{url}")
-            valid = node.scheme in ("http", "https") and node.hostname and node.port != 0
+            valid = node.scheme in ("http", "https") and (node.hostname or "").encode("idna") and node.port != 0
         except ValueError:
             valid = False
         # The message leaves out the text, which may contain a password.
