@@ -86,7 +86,10 @@ class Transport {
       signal.addEventListener("abort", giveUp);
       if (signal.aborted) return giveUp();
       try {
-        request = (isSecure ? https : http).request(node, {
+        request = (isSecure ? https : http).request({
+          // Given a URL, https.request of Node.js 18 ignores the option `path`.
+          hostname: node.hostname.replace(/^\[|\]$/g, ""),
+          port: node.port,
           method,
           path: node.pathname.replace(/\/+$/, "") + path,
           headers: { ...headers, ...(token && { Authorization: `Bearer ${token}` }) },

@@ -33,7 +33,10 @@ async function fakeNode(t, handle, tls) {
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
   node.url = `${tls ? "https" : "http"}://127.0.0.1:${server.address().port}`;
-  node.stop = () => server.close().closeAllConnections();
+  node.stop = () => {
+    server.close();
+    server.closeAllConnections();
+  };
   node.hang = () => Object.assign(node, { isReady: false, handle: () => {} });
   t.after(node.stop);
   return node;

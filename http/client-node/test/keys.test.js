@@ -119,6 +119,7 @@ describe("requests", { concurrency: true }, () => {
     });
     const identity = { certificateFile: right, certificateKeyFile: `${right}.key` };
     await clientOf(t, [node], { caFile: right, ...identity }).keys.put("a", "1");
+    assert.match(node.requests[0].url, /^\/v1\/kv\/a\?/);
     const put = clientOf(t, [node], { caFile: wrong, ...identity }).keys.put("a", "1", {
       signal: AbortSignal.timeout(10_000),
     });
