@@ -109,7 +109,7 @@ class Session {
     });
     const etag = reply.headers.etag ?? reply.unreadable();
     const stable = reply.headers["parley-stable"];
-    if (reply.status !== 304 && stable === undefined && !isAnonymous) {
+    if (stable === undefined && !isAnonymous) {
       // Version 1.0 ignores verdicts, and may have sent a roll-out's values. A client without a name gets none.
       this.#anonymousUntil = performance.now() + LEGACY_PERIOD;
       return this.#exchange(poll, timeout, signal);
