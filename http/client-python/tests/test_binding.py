@@ -74,6 +74,12 @@ def test_dots_become_levels():
     }
 
 
+def test_indexes_become_lists_unless_they_have_gaps():
+    tree = {f"db.hosts[{index}].port": index for index in range(12)} | {"pages[404]": "a", "grid[0][0]": 1}
+    hosts = [{"port": index} for index in range(12)]
+    assert split_dots(tree) == {"db": {"hosts": hosts}, "pages": {"404": "a"}, "grid": [[1]]}
+
+
 def test_no_repr_shows_a_value():
     assert SECRET not in repr([parley.Values({"a": SECRET}), parley.Change("a", SECRET.encode(), 1, "put")])
 
