@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"os"
+	"regexp"
 	"runtime"
 	"strings"
 	"testing"
@@ -40,12 +41,17 @@ func TestCloseLeavesNoGoroutines(t *testing.T) {
 	is(t, err, ErrClosed)
 	_, err = client.Get(ctx, "a")
 	is(t, err, ErrClosed)
-	eventually(t, "the goroutines to end", func() bool {
+	// The goroutines of a connection end just after it is closed, and long before it would time out.
+	for patience := within(t, 5*time.Second); ; {
 		buffer := make([]byte, 1<<20)
-		stacks := string(buffer[:runtime.Stack(buffer, true)])
-		return !strings.Contains(stacks, "parley.(*") && !strings.Contains(stacks, "parley.Bind") &&
-			!strings.Contains(stacks, "persistConn")
-	})
+		stacks := buffer[:runtime.Stack(buffer, true)]
+		if !regexp.MustCompile(`parley\.(\(\*|Bind|newCluster)|persistConn`).Match(stacks) {
+			return
+		}
+		if !sleep(patience, 20*time.Millisecond) {
+			t.Fatalf("goroutines are left:\n%s", stacks)
+		}
+	}
 }
 
 func TestBadSettingsAreRefusedWithoutQuotingSecrets(t *testing.T) {

@@ -32,7 +32,7 @@ func (e entryJSON) entry() Entry {
 	return Entry{Key: e.Key, Value: e.Value, Revision: e.Revision}
 }
 
-// A Condition must hold for a write to be applied.
+// A Condition must hold for a write to be applied. The zero value always holds.
 type Condition struct{ header, value string }
 
 // IfRevision lets a write fail with [ErrConflict] unless the key was last changed in this revision. With 0, the key
@@ -80,6 +80,9 @@ func (c *Client) Delete(ctx context.Context, key string, conditions ...Condition
 func (c *Client) write(ctx context.Context, req request, conditions []Condition) (revision int64, err error) {
 	req.header.Set(idempotencyKey, randomID())
 	for _, condition := range conditions {
+		if condition == (Condition{}) {
+			continue
+		}
 		value := condition.value
 		if earlier := req.header.Get(condition.header); earlier != "" {
 			value = earlier + "," + value

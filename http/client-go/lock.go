@@ -30,7 +30,8 @@ type Lock struct {
 }
 
 // Lock waits in the lock's queue until it gets the lock or ctx ends. It keeps its place when a node fails, and gives up
-// if no node responds within the client's timeout. ctx does not limit how long the lock is held.
+// if no node responds within the client's timeout. Leaving the queue can take five more seconds during an outage. ctx
+// does not limit how long the lock is held.
 //
 // ttl is how long the lock outlives a holder that has died: 3 seconds to 24 hours, or 0 for 15 seconds.
 func (c *Client) Lock(ctx context.Context, name string, ttl time.Duration) (*Lock, error) {
