@@ -1,6 +1,10 @@
 package dev.parley.cluster;
 
+import static dev.parley.cluster.InteractiveShell.CTRL_BACKSLASH;
+import static dev.parley.cluster.InteractiveShell.CTRL_C;
+import static dev.parley.cluster.InteractiveShell.CTRL_Z;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.fixture.ParleyProcess;
@@ -28,6 +32,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What a program and its caller can see of the launcher script and the JVM between them. */
 @Tag("extended")
 final class LaunchedProgramTest {
+    /** Executes each line that it reads from the terminal, and survives Ctrl-C and Ctrl-\. */
+    private static final String CONSOLE = """
+        trap 'echo interrupted' INT
+        trap 'echo quit' QUIT
+        echo started
+        while :; do read -r line </dev/tty && eval "$line"; done
+        """;
+
     private final LocalNode node = new LocalNode();
 
     @TempDir
@@ -113,6 +125,58 @@ final class LaunchedProgramTest {
             """));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"run", "lock"})
+    void theKeysOfATerminalBelongToTheProgram(String command) throws Exception {
+        try (InteractiveShell shell = console(command + " orders --stop-timeout 1s")) {
+            shell.type(CTRL_C);
+            shell.expect("interrupted");
+            shell.type("sleep 4; echo survived\n");
+            shell.expect("survived");
+            shell.type(CTRL_BACKSLASH);
+            shell.expect("quit");
+
+            shell.type(CTRL_Z);
+            shell.expect("Stopped");
+            shell.type("fg\necho resumed; kill -s TSTP $$\n");
+            shell.expect("(?s)resumed.*Stopped");
+            shell.type("fg; echo code $?\ntrap '' TSTP; echo ignoring\n");
+            shell.expect("ignoring");
+            shell.type(CTRL_Z + "sleep 1; exit 7\n");
+
+            assertEquals("code 7", shell.expect("code \\d+(?=\\s)"));
+            assertEquals(2, shell.screen().split("interrupted", -1).length, shell.screen());
+            assertFalse(shell.screen().contains("thread dump"), shell.screen());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"INT", "KILL"})
+    void aSignalForRunAloneEndsTheWholeProgramAtATerminal(String signal) throws Exception {
+        try (InteractiveShell shell = console("run orders --stop-timeout 1s")) {
+            shell.type("echo $$ $(setsid env -i sh -c 'echo $$; exec sleep 600 >&-' &) .\n");
+            List<String> pids = List.of(shell.expect("\\d+ \\d+(?= \\.)").split(" "));
+
+            shell.type("kill -s " + signal + " $PPID\n");
+
+            shell.expect(signal.equals("INT") ? "(?s)interrupted.*is sent SIGKILL" : "Killed");
+            ParleyProcess.await("end of " + pids, () -> pids.stream().noneMatch(RunProcessTest::isRunning));
+        }
+    }
+
+    @Test
+    void aProgramThatEndsAfterCtrlCRejectsNothing() throws Exception {
+        try (InteractiveShell shell = console("run orders --settle 10m")) {
+            shell.type("trap 'sleep 2; exit 1' INT; echo armed\n");
+            shell.expect("armed");
+
+            shell.type(CTRL_C);
+
+            shell.expect("prompt> ");
+            assertFalse(shell.screen().contains("rejected"), shell.screen());
+        }
+    }
+
     @Test
     void aFileIsWrittenThroughASymbolicLink() throws Exception {
         assertEquals(List.of("real", "{}"), bash("""
@@ -121,14 +185,27 @@ final class LaunchedProgramTest {
             """));
     }
 
-    private List<String> bash(String script) throws Exception {
-        Path output = directory.resolve("output");
-        Path errors = directory.resolve("errors");
-        var builder = new ProcessBuilder("bash", "-c", script).directory(directory.toFile());
+    private InteractiveShell console(String arguments) throws IOException {
+        Files.writeString(directory.resolve("console"), CONSOLE);
+        var shell = new InteractiveShell(caller(), directory.resolve("screen"));
+        shell.type("bin/parley " + arguments + " -- sh console\n");
+        shell.expect("started");
+        return shell;
+    }
+
+    private ProcessBuilder caller() {
+        var builder = new ProcessBuilder().directory(directory.toFile());
         builder.environment().keySet().retainAll(List.of("PATH"));
         builder.environment().put("PARLEY_JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("PARLEY_ENDPOINT", node.url());
-        Process shell = builder.redirectOutput(output.toFile())
+        return builder;
+    }
+
+    private List<String> bash(String script) throws Exception {
+        Path output = directory.resolve("output");
+        Path errors = directory.resolve("errors");
+        Process shell = caller().command("bash", "-c", script)
+                .redirectOutput(output.toFile())
                 .redirectError(errors.toFile())
                 .start();
         try {

@@ -201,7 +201,7 @@ final class LegacyReports {
             blamed = changedOrAll(version.layers, running == null ? stableLayers : running.layers);
             // An ack rejects every roll-out in its layer, and nothing tells which layers a spared roll-out has changed.
             boolean sparesRollout = trials.values().stream().anyMatch(each -> !each.isOver && each.rejection.isEmpty());
-            if (sparesRollout || (version.origin == Origin.POLL && !version.isStable) || version.layers.isEmpty()) {
+            if (sparesRollout || (!version.isStable && (version.origin == Origin.POLL || version.layers.isEmpty()))) {
                 return;
             }
             unconfirmed.addAll(blamed);

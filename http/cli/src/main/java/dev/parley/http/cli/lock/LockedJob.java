@@ -4,7 +4,6 @@ import dev.parley.http.cli.run.ProgramEnvironment;
 import dev.parley.http.cli.run.Wakeups;
 import dev.parley.http.cli.shared.child.ChildProcess;
 import dev.parley.http.cli.shared.child.PosixSignals;
-import dev.parley.http.cli.shared.child.ProcessStat;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.Terminal;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The job is stopped when its first process exits, when this JVM gets a signal, or when the lock is about to be lost. Its processes then
  * get SIGTERM and a grace period, during which the lease is still renewed. No wait lasts beyond the lease, and every wait tells the
- * watchdog how much time is left, so that the job also ends in time if this JVM is paused.
+ * watchdog how much time is left, so that the job also ends in time if this JVM is paused. Ctrl-C is left to the program.
  */
 public final class LockedJob {
     private static final List<String> STOP_SIGNALS = List.of("TERM", "INT", "HUP");
@@ -37,6 +36,7 @@ public final class LockedJob {
     private final Duration stopTimeout;
     private final Terminal terminal;
     private final Wakeups wakeups = new Wakeups();
+    private volatile @Nullable ChildProcess started;
     private volatile @Nullable String stopSignal;
 
     public LockedJob(String lock, HeldGrant grant, Duration stopTimeout, Terminal terminal) {
@@ -60,6 +60,7 @@ public final class LockedJob {
             int exitCode;
             try (grant;
                     ChildProcess job = ChildProcess.job(program, environment, this::timeUntilKill)) {
+                started = job;
                 exitCode = supervise(job);
             }
             String signal = stopSignal;
@@ -68,8 +69,11 @@ public final class LockedJob {
     }
 
     private void signalReceived(String name) {
-        stopSignal = name;
-        wakeups.wake();
+        ChildProcess job = started;
+        if (!name.equals("INT") || job == null || !job.isCtrlC()) {
+            stopSignal = name;
+            wakeups.wake();
+        }
     }
 
     private int supervise(ChildProcess job) throws InterruptedException {
@@ -77,7 +81,11 @@ public final class LockedJob {
         await(job, () -> job.hasExited() || stopSignal != null || isLost(), Wakeups.FOREVER);
         boolean wasLost = isLost();
         if (!wasLost && stopSignal == null) {
-            if (awaitEnd(job, DRAIN_TIME)) {
+            boolean hasEnded = awaitEnd(job, DRAIN_TIME);
+            if (job.hadCtrlCWithin(stopTimeout.plus(DRAIN_TIME))) {
+                stopSignal = "INT";
+            }
+            if (hasEnded) {
                 return job.exitCode();
             }
             // A signal to the whole process group can end the program before this JVM notices it.
@@ -96,13 +104,8 @@ public final class LockedJob {
     }
 
     private void stop(ChildProcess job) throws InterruptedException {
-        long began = System.nanoTime();
-        if (wasCtrlCPressed()) {
-            // The terminal has signalled the job too, and SIGTERM would interrupt the job's own cleanup.
-            await(job, () -> job.hasExited() || isLost(), stopTimeout.dividedBy(2));
-        }
         job.tree().signal("TERM");
-        if (awaitEnd(job, stopTimeout.minusNanos(System.nanoTime() - began))) {
+        if (awaitEnd(job, stopTimeout)) {
             return;
         }
         job.tree().kill();
@@ -114,13 +117,6 @@ public final class LockedJob {
             warn("some of the program's processes cannot be killed; the lock is held until they exit");
             awaitEnd(job, Wakeups.FOREVER);
         }
-    }
-
-    private boolean wasCtrlCPressed() {
-        return "INT".equals(stopSignal)
-                && ProcessStat.of(ProcessHandle.current())
-                        .map(ProcessStat::isInForeground)
-                        .orElse(false);
     }
 
     private boolean awaitEnd(ChildProcess job, Duration timeout) throws InterruptedException {

@@ -11,6 +11,7 @@ import java.util.TreeSet;
  * One read of an application's layers, and what the program gets of them.
  *
  * @param layers a digest of the entries of each layer that has any, by prefix
+ * @param hasOwnEntries whether any of these layers is the application's own, and not a shared one
  * @param answer the node's answer, which the cache stores unchanged
  * @param withoutRollouts what clients outside all roll-outs get; empty if this configuration is stable
  * @param version what a verdict refers to; empty unless the session has offered this configuration
@@ -18,22 +19,23 @@ import java.util.TreeSet;
 record ProgramConfig(
         long revision,
         Map<String, String> layers,
+        boolean hasOwnEntries,
         ProgramInput input,
         String answer,
         Optional<ProgramConfig> withoutRollouts,
         Optional<ConfigVersion> version)
         implements InstanceConfig {
-    ProgramConfig(long revision, Map<String, String> layers, ProgramInput input, String answer) {
-        this(revision, layers, input, answer, Optional.empty(), Optional.empty());
+    ProgramConfig(long revision, Map<String, String> layers, boolean hasOwnEntries, ProgramInput input, String answer) {
+        this(revision, layers, hasOwnEntries, input, answer, Optional.empty(), Optional.empty());
     }
 
     /** Drops the answer to save memory, since only stable configurations are cached. */
     ProgramConfig inRollout(ProgramConfig stable) {
-        return new ProgramConfig(revision, layers, input, "", Optional.of(stable), version);
+        return new ProgramConfig(revision, layers, hasOwnEntries, input, "", Optional.of(stable), version);
     }
 
     ProgramConfig offeredAs(ConfigVersion offered) {
-        return new ProgramConfig(revision, layers, input, answer, withoutRollouts, Optional.of(offered));
+        return new ProgramConfig(revision, layers, hasOwnEntries, input, answer, withoutRollouts, Optional.of(offered));
     }
 
     boolean isStable() {

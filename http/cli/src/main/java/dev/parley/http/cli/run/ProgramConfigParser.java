@@ -54,7 +54,9 @@ record ProgramConfigParser(RunOptions options, Set<String> presetVariables, Char
                     .flatMap(entry -> Stream.of(entry.getKey(), entry.getValue().utf8()));
             digests.put(layer.prefix(), digest(entries));
         }
-        return new ProgramConfig(stack.revision(), Map.copyOf(digests), input(stack.layers()), answer);
+        // Unlike the header Parley-Missing, the layers tell this for the cache and for nodes of 1.0 too.
+        boolean hasOwnEntries = UnknownNames.hasOwnEntries(options, digests.keySet());
+        return new ProgramConfig(stack.revision(), Map.copyOf(digests), hasOwnEntries, input(stack.layers()), answer);
     }
 
     private ProgramInput input(List<ConfigLayer> layers) {

@@ -16,9 +16,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,7 @@ final class ProgramRunner implements AutoCloseable {
     private final RunOptions options;
     private final Map<String, String> environment;
     private final Wakeups wakeups;
+    private final Consumer<String> log;
 
     /** The exit codes of a program that a signal ended which was passed on during this step. */
     private final Set<Integer> signalExitCodes = ConcurrentHashMap.newKeySet();
@@ -47,16 +50,19 @@ final class ProgramRunner implements AutoCloseable {
     private Duration readyDuration = Duration.ZERO;
 
     /** @param environment see {@link ProgramEnvironment} */
-    ProgramRunner(RunOptions options, Map<String, String> environment, Wakeups wakeups) {
+    ProgramRunner(RunOptions options, Map<String, String> environment, Wakeups wakeups, Consumer<String> log) {
         this.options = options;
         this.environment = environment;
         this.wakeups = wakeups;
+        this.log = log;
     }
 
-    /** A signal to {@code run}. TERM and INT stop the program for good; the others are only passed on. */
+    /** A signal to {@code run}. TERM and INT stop the program for good, unless it has got Ctrl-C itself. The others are only passed on. */
     void signalReceived(String name) {
         ChildProcess running = program;
-        if (name.equals("TERM") || name.equals("INT")) {
+        if (name.equals("INT") && running != null && running.isCtrlC()) {
+            wakeups.wake();
+        } else if (name.equals("TERM") || name.equals("INT")) {
             stopSignal = name;
             wakeups.wake();
         } else if (running != null) {
@@ -94,6 +100,10 @@ final class ProgramRunner implements AutoCloseable {
                     case VERIFY -> options.ready().isPresent() ? awaitReady(config) : pause(options.settle());
                     case PROBE -> probe(config);
                 };
+        if (result instanceof StepFailed && hadCtrlC()) {
+            // A program that is shutting down fails its checks, which says nothing about its configuration.
+            pause(options.stopTimeout());
+        }
         ChildProcess running = program;
         // An exit just after INSTALL or START is noticed by the step that follows.
         if (running == null || !running.hasExited() || step == RunStep.INSTALL || step == RunStep.START) {
@@ -110,7 +120,13 @@ final class ProgramRunner implements AutoCloseable {
     /** systemd signals all processes of a service at once, so a child may die of that just before this JVM notices its own signal. */
     private boolean isStopping(StepResult result) throws InterruptedException {
         return wakeups.await(
-                () -> stopSignal != null, result.equals(StepResult.SUCCEEDED) ? Duration.ZERO : SIGNAL_DELAY);
+                () -> stopSignal != null || (result instanceof ProgramEnded && hadCtrlC()),
+                result.equals(StepResult.SUCCEEDED) ? Duration.ZERO : SIGNAL_DELAY);
+    }
+
+    private boolean hadCtrlC() {
+        ChildProcess running = program;
+        return running != null && running.hadCtrlCWithin(options.stopTimeout().plus(SIGNAL_DELAY));
     }
 
     private StepResult check(ProgramConfig config) throws InterruptedException {
@@ -166,7 +182,7 @@ final class ProgramRunner implements AutoCloseable {
     private StepResult reload(ProgramConfig config) throws InterruptedException {
         configuredAt = System.nanoTime();
         if (options.reload().isPresent()) {
-            return runCommand("--reload", options.reload().get(), withVariables(config), options.readyTimeout());
+            return requestOrRun("--reload", options.reload().get(), "POST", config, options.readyTimeout());
         }
         ChildProcess running = program;
         if (running != null) {
@@ -205,11 +221,31 @@ final class ProgramRunner implements AutoCloseable {
 
     private StepResult runReady(ProgramConfig config, Duration timeout) throws InterruptedException {
         long began = System.nanoTime();
-        StepResult result = runCommand("--ready", options.ready().orElseThrow(), withVariables(config), timeout);
+        StepResult result = requestOrRun("--ready", options.ready().orElseThrow(), "GET", config, timeout);
         if (result.equals(StepResult.SUCCEEDED)) {
             readyDuration = Duration.ofNanos(System.nanoTime() - began);
         }
         return result;
+    }
+
+    /** @param method of the request, if the option's value is a URL and not a command */
+    private StepResult requestOrRun(String option, String value, String method, ProgramConfig config, Duration timeout)
+            throws InterruptedException {
+        Optional<ProgramUrl> url = ProgramUrl.parse(value);
+        if (url.isEmpty()) {
+            return runCommand(option, value, withVariables(config), timeout);
+        }
+        long began = System.nanoTime();
+        Optional<Path> authorities = Optional.ofNullable(environment.get("PARLEY_CA_FILE"))
+                .filter(file -> !file.isEmpty())
+                .map(Path::of);
+        CompletableFuture<StepResult> response = url.get().send(method, authorities, timeout);
+        CompletableFuture<Void> unused = response.thenRun(wakeups::wake);
+        await(response::isDone, timeout);
+        StepResult result = response.cancel(false) ? new StepFailed("no response") : response.join();
+        return result instanceof StepFailed failed
+                ? new StepFailed(option + ": " + failed.reason() + " after " + secondsSince(began))
+                : result;
     }
 
     private StepResult runCommand(String option, String command, Map<String, String> variables, Duration timeout)
@@ -261,7 +297,10 @@ final class ProgramRunner implements AutoCloseable {
             return PosixSignals.exitCodeOf(signal);
         }
         try (running) {
-            running.stop(signal, options.stopTimeout());
+            if (!running.stop(signal, options.stopTimeout())) {
+                log.accept(
+                        "the program did not stop within --stop-timeout after SIG" + signal + ", and is sent SIGKILL");
+            }
         }
         program = null;
         return running.exitCode();

@@ -14,6 +14,7 @@ import dev.parley.http.cli.run.RunAction.SaveConfig;
 import dev.parley.http.cli.run.RunAction.StopFollowing;
 import dev.parley.http.cli.shared.child.ChildProcess;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.node.config.Units;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -49,7 +50,7 @@ final class RunLoop implements AutoCloseable {
         this.log = log;
         Map<String, String> environment = ProgramEnvironment.of(inherited, options);
         var parser = new ProgramConfigParser(options, environment.keySet(), ChildProcess.environmentCharset());
-        runner = new ProgramRunner(options, environment, wakeups);
+        runner = new ProgramRunner(options, environment, wakeups, log);
         feed = new ConfigFeed(nodes, options, parser::parse, log);
         cache = options.cache().map(directory -> ConfigCacheFile.in(directory, options, log));
         Optional<ProgramConfig> cached = cache.flatMap(file -> file.load(parser::parse));
@@ -139,9 +140,10 @@ final class RunLoop implements AutoCloseable {
     @SuppressWarnings("try") // a notice only has to be closed
     private void awaitFirstRead() throws InterruptedException {
         try (var notice = nodes.firstReadNotice()) {
-            if (!wakeups.await(this::isStartDecided, ConfigFeed.START_TIMEOUT) && !hasCachedConfig) {
-                // There is nothing else to start from, so a slow node gets the time that its request allows.
-                wakeups.await(() -> isStartDecided() || session.failure().isPresent(), Wakeups.FOREVER);
+            if (hasCachedConfig) {
+                wakeups.await(this::isStartDecided, ConfigFeed.START_TIMEOUT);
+            } else {
+                awaitCluster();
             }
         }
         if (runner.isOver()) {
@@ -157,6 +159,18 @@ final class RunLoop implements AutoCloseable {
                     .orElse("no node responded within " + ConfigFeed.START_TIMEOUT.toSeconds() + " s")));
         }
         feed.programStarted();
+    }
+
+    /** There is nothing else to start from, so a slow node gets the time that its request allows, even beyond {@code --wait}. */
+    private void awaitCluster() throws InterruptedException {
+        long deadline = System.nanoTime() + options.clusterWait().toNanos();
+        wakeups.await(() -> isStartDecided() || session.failure().isPresent(), Wakeups.FOREVER);
+        if (!isStartDecided() && options.clusterWait().compareTo(ConfigFeed.START_TIMEOUT) > 0) {
+            session.failure()
+                    .ifPresent(failure -> log.accept("waiting up to " + Units.format(options.clusterWait())
+                            + " for the cluster: " + failure.getMessage()));
+        }
+        wakeups.await(this::isStartDecided, Duration.ofNanos(deadline - System.nanoTime()));
     }
 
     private boolean isStartDecided() {

@@ -10,6 +10,7 @@ import java.util.Optional;
  *
  * @param client a name and its labels, with commas
  * @param signal a name without SIG
+ * @param clusterWait how long a start without a cache keeps trying to reach a node
  * @param isOneOff whether the command reads the stable values without a name, and reports nothing
  */
 record RunOptions(
@@ -28,6 +29,7 @@ record RunOptions(
         Duration splay,
         Duration stopTimeout,
         Optional<Path> cache,
+        Duration clusterWait,
         boolean once,
         boolean isOneOff) {
 

@@ -71,8 +71,9 @@ public final class RunProgramCommand extends BaseCommand implements Callable<Int
 
     @Option(
             names = "--reload",
-            paramLabel = "<command>",
-            description = "After a change, run this shell command instead of restarting the program.")
+            paramLabel = "<command|url>",
+            description = "After a change, run this shell command or send a POST request to this URL, instead of"
+                    + " restarting the program.")
     @Nullable
     String reload;
 
@@ -93,9 +94,10 @@ public final class RunProgramCommand extends BaseCommand implements Callable<Int
 
     @Option(
             names = "--ready",
-            paramLabel = "<command>",
-            description = "Check with this shell command whether the program is ready. The check runs every second"
-                    + " after a start or reload until it succeeds, and is repeated during a roll-out.")
+            paramLabel = "<command|url>",
+            description = "Check whether the program is ready with this shell command, or with a GET request to this"
+                    + " URL. The check runs every second after a start or reload until it succeeds, and is repeated"
+                    + " during a roll-out.")
     @Nullable
     String ready;
 
@@ -103,7 +105,7 @@ public final class RunProgramCommand extends BaseCommand implements Callable<Int
             names = "--ready-timeout",
             converter = OneLine.class,
             paramLabel = "<duration>",
-            description = "The timeout for the --ready, --check and --reload commands. Default: 60s.")
+            description = "The timeout for --ready, --check and --reload. Default: 60s.")
     String readyTimeout = "60s";
 
     @Option(
@@ -136,6 +138,14 @@ public final class RunProgramCommand extends BaseCommand implements Callable<Int
                     + " the cluster is unreachable.")
     @Nullable
     Path cache;
+
+    @Option(
+            names = "--wait",
+            converter = OneLine.class,
+            paramLabel = "<duration>",
+            description = "If nothing is cached, keep trying to reach the cluster for this long at the start, before"
+                    + " exiting with 69. Default: 5s.")
+    String wait = "5s";
 
     @Option(
             names = "--once",
@@ -213,15 +223,16 @@ public final class RunProgramCommand extends BaseCommand implements Callable<Int
                 program,
                 Optional.ofNullable(file).map(RunProgramCommand::file),
                 Optional.ofNullable(check),
-                Optional.ofNullable(reload),
+                Optional.ofNullable(reload).map(value -> commandOrUrl("--reload", value)),
                 Optional.ofNullable(signal).map(RunProgramCommand::signal),
                 restartOnRemoval,
-                Optional.ofNullable(ready),
+                Optional.ofNullable(ready).map(value -> commandOrUrl("--ready", value)),
                 timeLimit(),
                 duration("--settle", settle),
                 duration("--splay", splay),
                 duration("--stop-timeout", stopTimeout),
                 Optional.ofNullable(cache),
+                duration("--wait", wait),
                 once,
                 once && client.isEmpty() && ready == null);
     }
@@ -256,6 +267,15 @@ public final class RunProgramCommand extends BaseCommand implements Callable<Int
         require(!Files.isDirectory(file), "--file must not be a directory, but was " + file);
         FileFailure.requireDirectoryFor(file);
         return file;
+    }
+
+    /** The message does not quote the URL, which may contain a password. */
+    private static String commandOrUrl(String option, String value) {
+        require(
+                !ProgramUrl.isUrl(value) || ProgramUrl.parse(value).isPresent(),
+                option
+                        + " must be a command, or a URL such as http://127.0.0.1:8080/health without a user name, spaces or variables");
+        return value;
     }
 
     private static String signal(String given) {

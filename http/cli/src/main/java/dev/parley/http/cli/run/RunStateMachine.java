@@ -46,12 +46,17 @@ import org.jspecify.annotations.Nullable;
  * <p>While the working configuration has values of an unfinished roll-out, it is <em>on trial</em>: every tick probes the program, and each
  * probe that passes confirms it again. If it fails then, the stable configuration is restored. Verdicts are about whole configurations,
  * and the node works out which roll-outs and layers they concern.
+ *
+ * <p>An application that loses its last entry has <em>vanished</em>, most likely by mistake, so that configuration is rejected untried. It
+ * is compared with stable configurations only, so that reverting the roll-out of an application's first values still has an effect.
  */
 final class RunStateMachine {
     static final Duration PROBE_INTERVAL = Duration.ofSeconds(2);
 
     private static final int FAILED_PROBES_MAX = 3;
     private static final int FAILURES_REMEMBERED = 100;
+
+    private static final String VANISHED = "the application has no entries left";
 
     private enum Purpose {
         /** The first start, with the first read. */
@@ -178,13 +183,17 @@ final class RunStateMachine {
     private void apply(ProgramConfig config, boolean splays) {
         // A new roll-out gets a new attempt, because the cause may have been fixed since.
         String knownFailure = config.isStable() ? failures.get(config.input().digest()) : null;
-        if (working == null) {
+        if (working == null && hasVanished(config)) {
+            startDespiteVanished(config);
+        } else if (working == null) {
             begin(Purpose.FIRST_START, config, CHECK, INSTALL, START, VERIFY);
         } else if (!followsChanges && (!config.looksLike(working) || hasReadRejected)) {
             isRolloutOpen = false;
         } else if (mode == UpdateMode.RELOAD_FROM_PARLEY && config.isSubstitute()) {
             // A reload would make the program read the rejected values.
             hasReadRejected |= !working.isStable();
+        } else if (hasVanished(config)) {
+            keepDespiteVanished(config, working);
         } else if (knownFailure != null) {
             reject(config, knownFailure);
         } else if (config.looksLike(working) && !hasReadRejected) {
@@ -195,6 +204,34 @@ final class RunStateMachine {
             begin(Purpose.CHANGE, config, CHECK, SPLAY, INSTALL, STOP, START, VERIFY);
         } else {
             begin(Purpose.CHANGE, config, CHECK, INSTALL, STOP, START, VERIFY);
+        }
+    }
+
+    private boolean hasVanished(ProgramConfig config) {
+        return !config.hasOwnEntries()
+                && (config.stable().hasOwnEntries()
+                        || cached.filter(ProgramConfig::hasOwnEntries).isPresent());
+    }
+
+    private void startDespiteVanished(ProgramConfig config) {
+        reportRejection(config, VANISHED);
+        if (config.stable().hasOwnEntries()) {
+            log("starting with the stable configuration");
+            begin(Purpose.FIRST_START, config.stable(), CHECK, INSTALL, START, VERIFY);
+        } else {
+            log("starting from the cache, with " + cached.orElseThrow()
+                    + "; delete the cache to start without entries");
+            begin(Purpose.CACHED_START, cached.orElseThrow(), CHECK, INSTALL, START, VERIFY);
+        }
+    }
+
+    private void keepDespiteVanished(ProgramConfig config, ProgramConfig running) {
+        reportRejection(config, VANISHED);
+        if (!running.stable().hasOwnEntries() && followsChanges) {
+            // A roll-out that was to bring the application back has been reverted.
+            restoreStable(running);
+        } else {
+            log("the program keeps its configuration of " + running);
         }
     }
 
@@ -396,7 +433,8 @@ final class RunStateMachine {
         failures.remove(config.input().digest());
         ProgramConfig stable = config.stable();
         if (!failures.containsKey(stable.input().digest())
-                && stable.input().problem().isEmpty()) {
+                && stable.input().problem().isEmpty()
+                && !hasVanished(stable)) {
             cached = Optional.of(stable);
             // Saved first, so that a client that has reported a stable value also has it after an outage.
             actions.add(new SaveConfig(stable));
@@ -405,11 +443,16 @@ final class RunStateMachine {
     }
 
     private void reject(ProgramConfig config, String reason) {
-        log("rejected " + config + ": " + reason);
         failures.putLast(config.input().digest(), reason);
         if (failures.size() > FAILURES_REMEMBERED) {
             failures.pollFirstEntry();
         }
+        reportRejection(config, reason);
+    }
+
+    /** Rejects a configuration without holding that against its input, which another configuration may share. */
+    private void reportRejection(ProgramConfig config, String reason) {
+        log("rejected " + config + ": " + reason);
         blocked = null;
         if (config.version().isPresent()) {
             // A newer read may still contain the rejected values. The response to the rejection takes its place.

@@ -9,10 +9,14 @@ import java.util.Set;
 final class UnknownNames {
     private UnknownNames() {}
 
+    static boolean hasOwnEntries(RunOptions options, Set<String> layers) {
+        return layers.stream().map(LayerNames::applicationOf).anyMatch(options.application()::equals);
+    }
+
     /** @param layers the prefixes of the layers that have entries */
     static List<String> warnings(RunOptions options, Set<String> layers) {
         List<String> warnings = new ArrayList<>();
-        if (layers.stream().map(LayerNames::applicationOf).noneMatch(options.application()::equals)) {
+        if (!hasOwnEntries(options, layers)) {
             warnings.add("the application " + options.application() + " has no entries in " + LayerNames.BASE + " or "
                     + String.join(" or ", options.profiles()) + "; check the spelling");
             return warnings;

@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -317,6 +318,90 @@ final class RunLoopTest {
     }
 
     @Test
+    void theProgramItsFileAndTheCacheOutliveTheApplication() throws Exception {
+        String cache = fillCache("gone");
+        set("gone/prod/colour", "1");
+        String file = directory.resolve("app.env").toString();
+        String script = "echo up >>\"$DIR/starts\"; exec sleep 600";
+        String[] options = {"--client", "v", "--cache", cache, "--file", file, "--splay", "0s", "--settle", "0s"};
+        TestRun run = run(node(), script, "gone", options);
+        awaitReport("v", "gone/prod/", "applied", 0);
+        await(() -> lines("starts").size(), starts -> starts == 1);
+        awaitReport("v", "gone/prod/", "applied", delete("gone/prod/colour"));
+        await(() -> lines("starts").size(), starts -> starts == 2);
+
+        JsonNode report = awaitReport("v", "gone/prod/", "rejected", delete("gone/prod/db/pool"));
+
+        assertEquals(
+                "the application has no entries left", report.path("reason").asText());
+        assertTrue(run.log.toString().contains("the program keeps its configuration"), run.log.toString());
+        assertEquals(List.of("DB_POOL='20'"), lines("app.env"));
+        assertEquals(2, lines("starts").size());
+        run.close();
+        assertEquals(
+                20,
+                run(node(), "exit $DB_POOL", "gone", "--cache", cache, "--once").awaitExit());
+        runServer(node(), "gone", "--client", "v2", "--cache", cache);
+        awaitReport("v2", "gone/prod/", "rejected", 0);
+        await(() -> lines("v2"), List.of("20")::equals);
+        awaitReport("v2", "gone/prod/", "applied", set("gone/prod/db/pool", "20"));
+    }
+
+    @Test
+    void anAbortedRolloutOfTheFirstValuesIsReverted() {
+        String rollout = beginRollout("first/prod/db/pool", "30");
+        runServer(node(), "first", "--client", "f,zone=a", "--splay", "0s");
+        awaitStatus(rollout, "applied");
+
+        server.post(rollout + ":abort", "");
+
+        await(() -> lines("f"), List.of("30", "")::equals);
+    }
+
+    @Test
+    @Tag("extended")
+    void aStartCanWaitForTheClusterUntilItIsStopped() throws Exception {
+        set("patient/prod/db/pool", "20");
+        int port = TestPorts.free(1);
+        String nodes = "127.0.0.1:" + port;
+        TestRun patient = runServer(nodes, "patient", "--client", "w", "--wait", "1h");
+        TestRun stopped = runServer(nodes, "patient", "--client", "w2", "--wait", "1h");
+        assertEquals(69, runServer(nodes, "patient", "--wait", "7s").awaitExit());
+
+        stopped.close();
+        proxy(port, 0);
+
+        assertEquals(128 + 15, stopped.awaitExit());
+        await(() -> lines("w"), List.of("20")::equals);
+        assertTrue(patient.log.getFirst().startsWith("waiting up to 1h for the cluster: "), patient.log.toString());
+    }
+
+    @Test
+    void readyAndReloadTakeUrls() throws Exception {
+        set("url/prod/db/pool", "20");
+        var status = new AtomicInteger(204);
+        List<String> requests = new CopyOnWriteArrayList<>();
+        HttpServer program = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        program.createContext("/", exchange -> {
+            requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI());
+            exchange.sendResponseHeaders(status.get(), -1);
+            exchange.close();
+        });
+        program.start();
+        running.add(() -> program.stop(0));
+        String url = "http://127.0.0.1:" + program.getAddress().getPort();
+        run(node(), "exec sleep 600", "url", "--client", "ur", "--ready", url + "/up", "--reload", url + "/load");
+        awaitReport("ur", "url/prod/", "applied", 0);
+        awaitReport("ur", "url/prod/", "applied", set("url/prod/db/pool", "30"));
+        status.set(500);
+
+        JsonNode rejected = awaitReport("ur", "url/prod/", "rejected", set("url/prod/db/pool", "40"));
+
+        assertTrue(rejected.path("reason").asText().startsWith("--reload: HTTP 500 after "), rejected.toString());
+        assertEquals(List.of("GET /up", "POST /load", "GET /up", "POST /load"), requests);
+    }
+
+    @Test
     void aDamagedCacheIsIgnoredAndReplaced() throws Exception {
         Path file = Files.createDirectory(directory.resolve("cache")).resolve("damaged@prod.json");
         Files.writeString(file, "{\"revision\":");
@@ -423,6 +508,7 @@ final class RunLoopTest {
         run.close();
 
         assertEquals(128 + 9, run.awaitExit());
+        assertTrue(run.log.toString().contains("is sent SIGKILL"), run.log.toString());
         assertTrue(server.get("/v1/config-acks?client=k").json().path("items").isEmpty());
     }
 
@@ -492,6 +578,12 @@ final class RunLoopTest {
 
     private static long set(String path, String json) {
         HttpReply reply = server.put("/v1/config/" + path + "?quorum=1", json);
+        assertTrue(reply.status() < 300, reply::toString);
+        return reply.revision();
+    }
+
+    private static long delete(String path) {
+        HttpReply reply = server.delete("/v1/config/" + path + "?quorum=1");
         assertTrue(reply.status() < 300, reply::toString);
         return reply.revision();
     }

@@ -27,6 +27,10 @@ final class RunOptionsTest {
         a --file a.env --signal HOP            | --signal must be a name such as HUP
         a --file a.env --signal HUP --reload x | --reload and --signal cannot be combined
         a --reload x --cache c                 | --cache with --reload requires --file
+        a --ready http://localhost:$PORT/      | --ready must be a command, or a URL
+        a --reload https://me:secret@localhost | --reload must be a command, or a URL
+        a --ready http://localhost:70000       | --ready must be a command, or a URL
+        a --wait 5                             | --wait must be a whole number with a unit
         a --settle 5                           | --settle must be a whole number with a unit
         a --ready-timeout 0s                   | --ready-timeout must be greater than 0
         """)

@@ -147,6 +147,36 @@ final class RunStateMachineTest {
         theFirstStart(name, cached, events, expected);
     }
 
+    /** {@code 2=,} has no entries, and {@code 2=a,y%} is a roll-out whose stable configuration has none. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        the program keeps what it has       | 1=a,x | 2=, 3=, 4=a,x | -2 -3 save4 +4
+        even if it would see no difference  | 1=1,  | 2=, 3=2, | -2 save3 +3
+        a roll-out cannot empty it either   | 1=a,x | 2=,# | -2
+        a canary keeps what it has          | 2=a,y# | 3=, tick | -3
+        reverted first values are removed   | 2=a,y% | 3=, | CHECK3 INSTALL3 RELOAD3 VERIFY3 save3 +3
+        finished first values are kept      | 2=a,y% | 3=a,y 4=, | save3 +3 -4
+        a reverted repair ends at the cache | 1=a,x | 2=, 3=a,y% 4=, | -2 CHECK3 INSTALL3 RELOAD3 VERIFY3 +3 ok -4 CHECK1 INSTALL1 RELOAD1 VERIFY1
+        """)
+    void anApplicationVanishes(String name, String first, String events, String expected) {
+        var machine = new RunStateMachine(UpdateMode.RELOAD_FILE, true, Optional.empty());
+        play(machine, first);
+
+        assertEquals(expected, play(machine, events));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        the cache is used and kept       | 1=a,x | 2=,  | -2 CHECK1 INSTALL1 START1 VERIFY1
+        also after an outage             | 1=a,x | unreachable 2=, | CHECK1 INSTALL1 START1 VERIFY1 -2
+        a job runs once                  | 1=a,x | 2=, VERIFY:exit3 | -2 CHECK1 INSTALL1 START1 VERIFY1 exit3
+        a new application starts         |       | 2=,  | CHECK2 INSTALL2 START2 VERIFY2 save2 +2
+        a roll-out that empties it stops |       | 2=,# | -2 CHECK0 INSTALL0 START0 VERIFY0 save0
+        """)
+    void theFirstStartWithoutEntries(String name, String cached, String events, String expected) {
+        theFirstStart(name, cached, events, expected);
+    }
+
     @Test
     void aStableValueThatFailedIsNeitherCachedNorRestored() {
         var machine = new RunStateMachine(UpdateMode.RELOAD_FILE, true, Optional.empty());
@@ -287,7 +317,7 @@ final class RunStateMachineTest {
         }
 
         private static boolean isGood(ProgramConfig config) {
-            return !config.input().digest().matches(".*[cz].*");
+            return config.hasOwnEntries() && !config.input().digest().matches(".*[cz].*");
         }
     }
 
@@ -348,8 +378,13 @@ final class RunStateMachineTest {
     }
 
     private static ProgramConfig offered(String text) {
-        ProgramConfig read = config(text.replaceFirst("[#~]$", ""));
-        ProgramConfig config = text.endsWith("#") ? read.inRollout(config("0=a,x")) : read;
+        ProgramConfig read = config(text.replaceFirst("[#%~]$", ""));
+        ProgramConfig config =
+                switch (text.charAt(text.length() - 1)) {
+                    case '#' -> read.inRollout(config("0=a,x"));
+                    case '%' -> read.inRollout(config("0=,"));
+                    default -> read;
+                };
         Origin origin = text.endsWith("~") ? Origin.SUBSTITUTE : Origin.POLL;
         return config.offeredAs(new ConfigVersion(origin, text, config.isStable(), 0, Map.of(), Set.of()));
     }
@@ -369,6 +404,6 @@ final class RunStateMachineTest {
                         Optional.empty(),
                         text.contains("K") ? Set.of("K") : Set.of(),
                         Set.of());
-        return new ProgramConfig(Long.parseLong(parts[0]), layers, input, text);
+        return new ProgramConfig(Long.parseLong(parts[0]), layers, !layers.isEmpty(), input, text);
     }
 }

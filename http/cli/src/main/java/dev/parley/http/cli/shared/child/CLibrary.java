@@ -41,12 +41,24 @@ final class CLibrary {
     int call(String name, long... arguments) {
         long[] all = Arrays.copyOf(arguments, ARGUMENTS);
         try {
-            var function = (Optional<?>)
-                    type("SymbolLookup").getMethod("find", String.class).invoke(symbols, name);
-            return (int) downcall.invoke(function.orElseThrow(), all[0], all[1], all[2], all[3], all[4], all[5]);
+            return (int) downcall.invoke(function(name), all[0], all[1], all[2], all[3], all[4], all[5]);
         } catch (Throwable failure) {
             throw new IllegalStateException(name + " cannot be called", failure);
         }
+    }
+
+    long addressOf(String function) {
+        try {
+            return (Long) type("MemorySegment").getMethod("address").invoke(function(function));
+        } catch (ReflectiveOperationException unsupported) {
+            throw new IllegalStateException(function + " cannot be found", unsupported);
+        }
+    }
+
+    private Object function(String name) throws ReflectiveOperationException {
+        var found = (Optional<?>)
+                type("SymbolLookup").getMethod("find", String.class).invoke(symbols, name);
+        return found.orElseThrow();
     }
 
     /** The address of a direct buffer's position. The caller must keep the buffer reachable for as long as the address is used. */

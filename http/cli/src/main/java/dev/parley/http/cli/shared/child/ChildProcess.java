@@ -34,11 +34,22 @@ public final class ChildProcess implements AutoCloseable {
     private final ProcessTree tree;
     private final ProcessGroup group;
     private final CompletableFuture<Integer> exit;
+    private final Optional<SharedTerminal> terminal;
+    private final boolean leadsSession;
 
-    private ChildProcess(long pid, CompletableFuture<Integer> exit, ProcessTree tree) {
+    private ChildProcess(
+            long pid,
+            CompletableFuture<Integer> exit,
+            ProcessTree tree,
+            Optional<SharedTerminal> terminal,
+            boolean leadsSession) {
         this.tree = tree;
         this.group = new ProcessGroup(pid, "", Optional.empty());
         this.exit = exit;
+        this.terminal = terminal;
+        this.leadsSession = leadsSession;
+        tree.setRoot(pid, leadsSession);
+        terminal.ifPresent(shared -> shared.setProgram(pid));
     }
 
     /** The encoding in which Java passes variables to a child. It follows the locale. */
@@ -46,9 +57,20 @@ public final class ChildProcess implements AutoCloseable {
         return Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"), StandardCharsets.UTF_8);
     }
 
-    /** Starts a program in a session of its own, with the standard streams of {@code run}. */
+    /** Starts a program with the standard streams of {@code run}, and in a session of its own unless there is a terminal to share. */
     public static ChildProcess program(List<String> words, Map<String, String> environment) throws IOException {
-        return inNewSession(words, environment, Redirect.INHERIT);
+        if (!hasTerminal()) {
+            return inNewSession(words, environment, Redirect.INHERIT);
+        }
+        long limit = newLimitMark();
+        ProcessBuilder builder = builder(withFileLockLimit(limit), words, environment);
+        return start(builder, new ProcessTree("sh", addRunMark(builder), OptionalLong.of(limit)), false);
+    }
+
+    private static boolean hasTerminal() {
+        return ProcessStat.of(ProcessHandle.current())
+                .filter(ProcessStat::hasTerminal)
+                .isPresent();
     }
 
     /** Starts a shell command. It has no standard input, which belongs to the program. */
@@ -66,7 +88,7 @@ public final class ChildProcess implements AutoCloseable {
         if (!Executables.exists(words.getFirst())) {
             throw new IOException("there is no executable file of that name");
         }
-        long mark = ThreadLocalRandom.current().nextLong(JOB_MARK_MIN, Long.MAX_VALUE);
+        long mark = newLimitMark();
         ProcessBuilder builder = builder(withFileLockLimit(mark), words, environment);
         // The name is unique because locks can be nested. A node would refuse a name that begins with PARLEY_.
         String variable = "_PARLEY_LOCK_" + mark;
@@ -78,6 +100,10 @@ public final class ChildProcess implements AutoCloseable {
             throw new IOException("the lock was lost before the program could start");
         }
         return start(builder, tree, false);
+    }
+
+    private static long newLimitMark() {
+        return ThreadLocalRandom.current().nextLong(JOB_MARK_MIN, Long.MAX_VALUE);
     }
 
     /** Returns the words that run a program with this limit, or no words if the system does not allow that. */
@@ -99,9 +125,14 @@ public final class ChildProcess implements AutoCloseable {
                 .orElseThrow(() ->
                         new CommandFailure(ExitCode.FAILED, "parley run requires Linux, with sh and setsid installed"));
         ProcessBuilder builder = builder(List.of(setsid), words, environment).redirectInput(input);
+        return start(builder, new ProcessTree("sh", addRunMark(builder), OptionalLong.empty()), true);
+    }
+
+    /** Returns the mark as {@code NAME=value}. */
+    private static String addRunMark(ProcessBuilder builder) {
         String mark = UUID.randomUUID().toString();
         builder.environment().put(ProcessGroup.MARK, mark);
-        return start(builder, new ProcessTree("sh", ProcessGroup.MARK + "=" + mark, OptionalLong.empty()), true);
+        return ProcessGroup.MARK + "=" + mark;
     }
 
     private static ProcessBuilder builder(List<String> wrapper, List<String> words, Map<String, String> environment) {
@@ -114,18 +145,20 @@ public final class ChildProcess implements AutoCloseable {
 
     private static ChildProcess start(ProcessBuilder builder, ProcessTree tree, boolean leadsSession)
             throws IOException {
+        Optional<SharedTerminal> terminal =
+                !leadsSession && hasTerminal() ? Optional.of(new SharedTerminal()) : Optional.empty();
         try {
             // Like standard input, the caller's other descriptors belong to the program and not to shell commands.
             if (builder.redirectInput().equals(Redirect.INHERIT) && InheritedDescriptors.exist()) {
                 var descriptors = new InheritedDescriptors();
                 long pid = descriptors.spawn(builder);
-                tree.setRoot(pid, leadsSession);
-                return new ChildProcess(pid, descriptors.onExit(pid), tree);
+                return new ChildProcess(pid, descriptors.onExit(pid), tree, terminal, leadsSession);
             }
             Process process = builder.start();
-            tree.setRoot(process.pid(), leadsSession);
-            return new ChildProcess(process.pid(), process.onExit().thenApply(Process::exitValue), tree);
+            return new ChildProcess(
+                    process.pid(), process.onExit().thenApply(Process::exitValue), tree, terminal, leadsSession);
         } catch (IOException notStarted) {
+            terminal.ifPresent(SharedTerminal::close);
             tree.close();
             throw notStarted;
         }
@@ -160,6 +193,18 @@ public final class ChildProcess implements AutoCloseable {
         return exit.join();
     }
 
+    /** Whether the SIGINT that this JVM has just received came from the terminal, so that it is the child's business. Any thread. */
+    public boolean isCtrlC() {
+        return terminal.filter(SharedTerminal::isCtrlC).isPresent();
+    }
+
+    /** Whether the child got Ctrl-C at most this long ago, and may therefore be ending at the user's request. */
+    public boolean hadCtrlCWithin(Duration period) {
+        return terminal.flatMap(SharedTerminal::sinceCtrlC)
+                .filter(since -> since.compareTo(period) <= 0)
+                .isPresent();
+    }
+
     /** Signals the first process only: a server such as nginx tells its workers itself. */
     public void signal(String name) {
         if (!hasExited()) {
@@ -167,21 +212,34 @@ public final class ChildProcess implements AutoCloseable {
         }
     }
 
-    /** Signals the whole group, and waits until all of it has ended, since a wrapper may end before the server that it started. */
-    public void stop(String signal, Duration timeout) {
-        tree.refresh();
-        group.signal(signal);
+    /**
+     * Signals the child's group, or its tree if the group is that of this JVM. Then waits until all of it has ended, since a wrapper may
+     * end before the server that it started.
+     *
+     * @return false if something is still running after the timeout
+     */
+    public boolean stop(String signal, Duration timeout) {
+        terminal.ifPresent(SharedTerminal::close);
+        if (leadsSession) {
+            tree.refresh();
+            group.signal(signal);
+        } else {
+            tree.signal(signal);
+        }
         long deadline = System.nanoTime() + timeout.toNanos();
-        while (group.isRunning()
-                && deadline - System.nanoTime() > 0
-                && !Thread.currentThread().isInterrupted()) {
+        while (leadsSession ? group.isRunning() : tree.isRunning()) {
+            if (deadline - System.nanoTime() <= 0 || Thread.currentThread().isInterrupted()) {
+                return false;
+            }
             LockSupport.parkNanos(STOP_POLL.toNanos());
         }
+        return true;
     }
 
     /** Kills whatever is left of the child. */
     @Override
     public void close() {
+        terminal.ifPresent(SharedTerminal::close);
         tree.kill();
         // A process that belongs to another user or is blocked in the kernel must not keep the command from exiting.
         exit.copy()

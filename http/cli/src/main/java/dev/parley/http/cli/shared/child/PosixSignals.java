@@ -1,6 +1,7 @@
 package dev.parley.http.cli.shared.child;
 
 import dev.parley.coordination.process.guard.ProcessGroup;
+import java.io.IOException;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandleProxies;
 import java.lang.invoke.MethodHandles;
@@ -80,6 +81,19 @@ public final class PosixSignals implements AutoCloseable {
         }
         new ProcessGroup(ProcessHandle.current().pid(), "", Optional.empty()).signalLeader(name);
         return exitCodeOf(name);
+    }
+
+    /**
+     * Keeps SIGQUIT from printing the threads of this JVM, which Java's API does not allow. A C function without any effect becomes the
+     * handler, because children would inherit an ignored signal.
+     */
+    static void muteQuit() {
+        try {
+            var libc = new CLibrary();
+            libc.call("signal", number("QUIT").orElseThrow(), libc.addressOf("getpid"));
+        } catch (IOException unsupported) {
+            // The thread dump is only a nuisance.
+        }
     }
 
     @Override

@@ -9,18 +9,19 @@ import java.util.Optional;
 /**
  * What Linux knows about a process and {@link ProcessHandle} does not show.
  *
- * @param isInForeground whether the process is in the group that gets SIGINT when Ctrl-C is pressed on its terminal
+ * @param hasTerminal whether the process has a controlling terminal, and can therefore open {@code /dev/tty}
  */
-public record ProcessStat(boolean isZombie, boolean isInForeground) {
+record ProcessStat(boolean isZombie, boolean isSuspended, boolean hasTerminal) {
     /** Returns empty if the process no longer exists. */
-    public static Optional<ProcessStat> of(ProcessHandle process) {
+    static Optional<ProcessStat> of(ProcessHandle process) {
         try {
             String line = Files.readString(Path.of("/proc/" + process.pid() + "/stat"), StandardCharsets.ISO_8859_1);
-            // The name is followed by the state, the parent, the group, the session, the terminal and its group.
-            String[] fields = line.substring(line.lastIndexOf(')') + 1).strip().split(" ", 7);
-            return fields.length < 7
+            // The name is followed by the state, the parent, the group, the session and the terminal.
+            String[] fields = line.substring(line.lastIndexOf(')') + 1).strip().split(" ", 6);
+            return fields.length < 6
                     ? Optional.empty()
-                    : Optional.of(new ProcessStat(fields[0].equals("Z"), fields[2].equals(fields[5])));
+                    : Optional.of(
+                            new ProcessStat(fields[0].equals("Z"), fields[0].equals("T"), !fields[4].equals("0")));
         } catch (IOException gone) {
             return Optional.empty();
         }
