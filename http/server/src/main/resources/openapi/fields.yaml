@@ -609,7 +609,7 @@ schemas:
     paths: The first 20 of its paths that the caller may read
     action: abort, if a rollback aborts the roll-out, or else keep
   ChangeWarning:
-    type: empties-layer, deletes-secret, earlier-secret, other-spelling, unknown-profile, skipped-secret, stays-different, not-restored, left-behind or partly-readable
+    type: empties-layer, deletes-secret, earlier-secret, other-spelling, unknown-profile, unknown-path, missing-slash, skipped-secret, stays-different, not-restored, left-behind or partly-readable
     message: A sentence for people, which names paths but no values
   ConfigDifference:
     path: The path of the entry

@@ -20,6 +20,8 @@ public record PlanWarning(Type type, String message) {
         EARLIER_SECRET,
         OTHER_SPELLING,
         UNKNOWN_PROFILE,
+        UNKNOWN_PATH,
+        MISSING_SLASH,
         SKIPPED_SECRET,
         STAYS_DIFFERENT,
         NOT_RESTORED,

@@ -231,12 +231,18 @@ public final class Promotion {
         return selected.contains(setting.name()) || (isOwn(setting) && isInSection(setting.name()));
     }
 
-    /** Programs get {@code http_proxy} and {@code HTTP_PROXY} under their own names, so a source layer can give them two values. */
+    /**
+     * The spellings to which the source layer gives other values on purpose: keys that differ only in case, and variables such as
+     * {@code user_id} and {@code userid}, which programs get under their own names unless the target has a third spelling.
+     */
     private Set<String> distinctSpellings(NamedSetting setting) {
-        return sourceSpellings.named(setting.name()).stream()
+        String own = setting.name();
+        boolean keepsOwnName = ConfigVariables.isVariableName(own)
+                && targetSpellings.named(own).stream().allMatch(other -> source.containsKey(other.name()));
+        return sourceSpellings.named(own).stream()
                 .filter(other -> other.rank() == setting.rank() && !hasValueOf(other, setting))
                 .map(NamedSetting::name)
-                .filter(name -> ConfigVariables.isVariableName(name) && ConfigVariables.isVariableName(setting.name()))
+                .filter(name -> name.equalsIgnoreCase(own) || (keepsOwnName && ConfigVariables.isVariableName(name)))
                 .collect(Collectors.toSet());
     }
 

@@ -32,6 +32,29 @@ public final class ResultChecks {
     private final List<String> otherSpellings = new ArrayList<>();
     private final Set<String> contradictions = new TreeSet<>();
 
+    /** The new values by their paths without the application. A rename deletes each entry under one name and puts it under another. */
+    private final Map<String, Bytes> arrivals = new HashMap<>();
+
+    /** @param changes of all layers */
+    public ResultChecks(List<ConfigChange> changes) {
+        changes.forEach(change -> change.json().ifPresent(json -> arrivals.put(withoutApplication(change), json)));
+    }
+
+    private static String withoutApplication(ConfigChange change) {
+        String path = change.path().toString();
+        return path.substring(path.indexOf('/') + 1);
+    }
+
+    /** A moved secret is sealed anew, so its two texts cannot be compared. */
+    private boolean isMoved(ConfigLayer layer, ConfigChange change) {
+        Bytes former = layer.entries().get(entryOf(layer, change));
+        Bytes arrival = arrivals.get(withoutApplication(change));
+        return change.json().isEmpty()
+                && former != null
+                && arrival != null
+                && (SealedText.occursIn(former) ? SealedText.occursIn(arrival) : JsonEquality.same(former, arrival));
+    }
+
     /** The changes of each layer, by its prefix. Changes outside of layers are left out. */
     public static SortedMap<String, List<ConfigChange>> byLayer(List<ConfigChange> changes) {
         SortedMap<String, List<ConfigChange>> byLayer = new TreeMap<>();
@@ -44,6 +67,9 @@ public final class ResultChecks {
 
     /** @param before the layer without the changes */
     public void checkLosses(ConfigLayer before, List<ConfigChange> changes) {
+        if (changes.stream().allMatch(change -> isMoved(before, change))) {
+            return;
+        }
         Map<String, Bytes> after = new HashMap<>(before.entries());
         Set<Long> writtenNames = new HashSet<>();
         for (ConfigChange change : changes) {

@@ -62,7 +62,7 @@ final class RoleWarnings {
     static List<String> of(List<Permission> permissions, List<String> layers, boolean areAllLayers) {
         Set<String> applications =
                 layers.stream().map(LayerNames::applicationOf).collect(Collectors.toSet());
-        Set<String> knownOrReported = new HashSet<>(Set.of(ProfilePaths.BASE));
+        Set<String> knownOrReported = new HashSet<>(Set.of(ProfilePaths.BASE, LayerNames.DEFAULT));
         layers.forEach(layer -> knownOrReported.add(LayerNames.profileOf(layer)));
         List<String> warnings = new ArrayList<>();
         for (Permission permission : permissions) {

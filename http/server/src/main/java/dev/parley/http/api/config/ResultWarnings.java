@@ -23,11 +23,11 @@ import java.util.Optional;
 public final class ResultWarnings {
     private ResultWarnings() {}
 
-    /** @param checksLosses false if the deleted entries only move to other paths, or if the layers already have the changes */
+    /** @param checksLosses false if the layers already have the changes */
     public static List<PlanWarning> of(
             ApiRequest request, OpenRead read, List<ConfigChange> changes, boolean checksLosses) {
         var layers = new ProposedLayers(read, request, List.of(), () -> false);
-        var checks = new ResultChecks();
+        var checks = new ResultChecks(changes);
         ResultChecks.byLayer(changes).forEach((prefix, ofLayer) -> {
             if (request.caller().may(Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(prefix))))) {
                 try {

@@ -139,8 +139,7 @@ public final class ConfigPlanResource implements Resource {
             ReleaseBody release = releaseOf(planning, body, draft);
             if (!isBlind) {
                 check(json, planning, params, body, release, rollouts.abortedIds());
-                boolean isMove = draft.origin() instanceof Draft.Origin.Move;
-                warnings.addAll(ResultWarnings.of(planning.request(), planning.read(), draft.changes(), !isMove));
+                warnings.addAll(ResultWarnings.of(planning.request(), planning.read(), draft.changes(), true));
             }
             lists.writeRelease(release, restores(body, draft));
         }

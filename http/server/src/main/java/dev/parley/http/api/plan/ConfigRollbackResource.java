@@ -115,7 +115,9 @@ public final class ConfigRollbackResource implements Resource {
             revision = read.revision();
             changes = proposedBefore(read, headers.idempotency(request, content))
                     .orElseGet(() -> rollback.changes(planning));
-            warnings.addAll(RestoreWarnings.of(planning, changes, rollback.revision()));
+            if (!changes.isEmpty() || aborts.done().isEmpty()) {
+                warnings.addAll(rollback.warnings(planning, changes));
+            }
             warnings.addAll(ResultWarnings.of(request, read, changes, true));
             rollouts =
                     new RolloutList(aborts.done(), rollback.rollouts(planning).all());

@@ -20,9 +20,6 @@ record Draft(
     sealed interface Origin {
         record Edit() implements Origin {}
 
-        /** The deleted entries reappear at other paths. */
-        record Move() implements Origin {}
-
         record Promoted(Promotion.Result promotion) implements Origin {}
 
         /** @param rolledBack the range whose roll-outs are aborted; empty for an undo */

@@ -6,6 +6,7 @@ import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.Numbers;
 import dev.parley.http.message.PathKeys;
 import dev.parley.http.message.Problem;
+import dev.parley.http.plan.PlanWarning;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
@@ -40,8 +41,28 @@ record Rollback(String scope, KeyRange range, long revision) {
                 changes,
                 planning.caller().may(Planning.toRead(scope)) ? List.of(scope) : List.of(),
                 "Roll back to revision " + revision,
-                RestoreWarnings.of(planning, changes, revision),
+                warnings(planning, changes),
                 new Draft.Origin.Restore(revision, Optional.of(range)));
+    }
+
+    /** A mistyped path changes nothing, and in an incident that must not pass for a repair. */
+    List<PlanWarning> warnings(Planning planning, List<ConfigChange> changes) {
+        if (!changes.isEmpty() || !planning.caller().may(Planning.toRead(scope))) {
+            return RestoreWarnings.of(planning, changes, revision);
+        }
+        if (range.onlyKey().isPresent() && !planning.isEmpty(scope + "/")) {
+            return List.of(new PlanWarning(
+                    PlanWarning.Type.MISSING_SLASH,
+                    scope + " is not an entry; to roll back the entries below it, use the prefix " + scope + "/"));
+        }
+        boolean isUnknown =
+                range.onlyKey().map(path -> planning.current(path).isEmpty()).orElseGet(() -> planning.isEmpty(scope));
+        return isUnknown && rollouts(planning).aborted().isEmpty()
+                ? List.of(new PlanWarning(
+                        PlanWarning.Type.UNKNOWN_PATH,
+                        "nothing is stored at \"" + scope + "\", now or at revision " + revision
+                                + "; check its spelling"))
+                : List.of();
     }
 
     RolloutList rollouts(Planning planning) {

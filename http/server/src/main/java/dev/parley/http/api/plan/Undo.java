@@ -2,6 +2,7 @@ package dev.parley.http.api.plan;
 
 import com.google.common.base.Strings;
 import dev.parley.coordination.secret.SealedText;
+import dev.parley.http.api.answer.Compaction;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.config.ConfigReads;
 import dev.parley.http.api.read.OpenRead;
@@ -115,6 +116,9 @@ record Undo(long revision, String prefix) {
     }
 
     private List<Key> releasedPaths(Planning planning) {
+        if (revision > planning.read().revision()) {
+            throw Compaction.ahead("/undo/revision", planning.read().revision());
+        }
         List<ConfigHistoryItem> items = items(planning.read()).stream()
                 .filter(item -> planning.mayRead(item.path()))
                 .toList();
@@ -139,9 +143,6 @@ record Undo(long revision, String prefix) {
 
     private List<ConfigHistoryItem> items(OpenRead read) {
         KeyRange range = Planning.range(prefix);
-        if (revision > read.revision()) {
-            return List.of();
-        }
         if (revision >= ClusterState.compactionRevision(read.view())) {
             return read.view()
                     .revision(revision)

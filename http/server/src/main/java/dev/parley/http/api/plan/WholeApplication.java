@@ -63,7 +63,7 @@ final class WholeApplication {
                 List.of(application + "/", newName + "/"),
                 (keepsOld ? "Copy " : "Rename ") + application + " to " + newName,
                 List.of(),
-                new Draft.Origin.Move());
+                new Draft.Origin.Edit());
     }
 
     /** Reads the name of an application that the caller may read, and that no roll-out is changing. */

@@ -82,6 +82,15 @@ public record ChangePlan(JsonNode json, PlanEffect effect) {
         return effect.warnings();
     }
 
+    /** The message of the node's first warning of a type. */
+    Optional<String> warning(String type) {
+        return json.path("warnings")
+                .valueStream()
+                .filter(warning -> warning.path("type").asText().equals(type))
+                .map(warning -> warning.path("message").asText())
+                .findFirst();
+    }
+
     /** What each affected application gets before and after the change. */
     public List<String> effectLines() {
         return effect.lines();

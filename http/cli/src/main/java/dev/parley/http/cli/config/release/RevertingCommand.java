@@ -24,13 +24,18 @@ abstract class RevertingCommand extends PlannedCommand {
         rollouts.stream().filter(rollout -> !rollout.isAborted()).forEach(rollout -> warn(rollout.reminder()));
     }
 
-    /** The command's arguments do not show that it deletes anything. */
-    final void noteDeletions(ChangePlan plan) {
+    /** The command's arguments show neither that it deletes entries, nor that a restored application lacks something. */
+    final void noteConsequences(ChangePlan plan) {
         List<String> paths = plan.deletedPaths();
         if (!paths.isEmpty() && !change.isDeferred()) {
             int more = paths.size() - PATHS_SHOWN_MAX;
             note("deleted " + String.join(", ", Iterables.limit(paths, PATHS_SHOWN_MAX))
                     + (more > 0 ? " and " + more + " more" : ""));
+        }
+        if (plan.warning("not-restored").isPresent()) {
+            note(
+                    "left to do: store what is missing again with parley config schema set and parley config protect; a lost user needs"
+                            + " an administrator, who runs parley app new and gives the instances the new token");
         }
     }
 }

@@ -48,12 +48,19 @@ public final class RollbackCommand extends RevertingCommand {
             return;
         }
         ChangePlan plan = plan("rollback", rollback);
+        requireSlash(plan);
         if (check(plan, List.of())) {
             remindOf(plan.rollouts());
             boolean hasAborted = abortRollouts(plan);
             // A roll-out may have finished before it could be aborted.
             publish(hasAborted ? plan("rollback", rollback) : plan);
         }
+    }
+
+    private static void requireSlash(ChangePlan plan) {
+        plan.warning("missing-slash").ifPresent(message -> {
+            throw new CommandFailure(ExitCode.FAILED, message + "; nothing was changed");
+        });
     }
 
     private boolean isRevision() {
@@ -74,7 +81,8 @@ public final class RollbackCommand extends RevertingCommand {
             try {
                 String reason = comment.isEmpty() ? plan.defaultComment() : comment;
                 post("/v1/config-rollouts/" + rollout.id() + ":abort?comment=" + Endpoint.encode(reason));
-                note("aborted " + rollout.title());
+                note("aborted " + rollout.title()
+                        + (change.isReview() ? " at once, because an abort needs no review" : ""));
             } catch (CommandFailure failure) {
                 if (!failure.type().equals("superseded")) {
                     throw failure;
@@ -152,28 +160,31 @@ public final class RollbackCommand extends RevertingCommand {
         printResult(
                 (ObjectNode)
                         change.send(this, ROLLBACKS, url -> send(url, body)).json(),
-                rollback.path("revision"));
-        plan.ifPresent(this::noteDeletions);
+                rollback.path("revision"),
+                plan);
     }
 
     /** Whoever has confirmed a plan gets exactly that plan, or a refusal. */
     private void confirm(ChangePlan plan, ObjectNode body) {
+        requireSlash(plan);
         check(plan, List.of());
         if (needsConfirmation(plan) && plan.release().has("unchanged")) {
             body.set("unchanged", plan.release().path("unchanged"));
         }
     }
 
-    private void printResult(ObjectNode result, JsonNode revision) {
+    /** What is left to do comes last, where a person in a hurry looks. */
+    private void printResult(ObjectNode result, JsonNode revision, Optional<ChangePlan> plan) {
         PlanEffect.of(this, result).warnings().forEach(this::warn);
         List<RolloutInRange> rollouts = RolloutInRange.allOf(result);
-        remindOf(rollouts);
         rollouts.stream().filter(RolloutInRange::isAborted).forEach(rollout -> note("aborted " + rollout.title()));
-        print(withWarnings(result), change.result(result));
         if (result.has("proposal")) {
             note(change.outcome(result));
         } else {
             note((rollouts.isEmpty() ? "nothing differs" : "no stored entry differs") + " from revision " + revision);
         }
+        plan.ifPresent(this::noteConsequences);
+        remindOf(rollouts);
+        print(withWarnings(result), change.result(result));
     }
 }

@@ -42,7 +42,7 @@ public final class UndoCommand extends RevertingCommand {
         if (check(plan, List.of())) {
             remindOf(plan.rollouts());
             publish(plan);
-            noteDeletions(plan);
+            noteConsequences(plan);
         }
     }
 

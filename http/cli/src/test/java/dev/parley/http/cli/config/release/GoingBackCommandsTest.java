@@ -89,6 +89,15 @@ final class GoingBackCommandsTest {
     }
 
     @Test
+    void aMistypedRollbackDoesNotPassForARepair() {
+        String good = admin("config set shop/live/pool 20");
+        admin("config set shop/live/pool 30");
+
+        node.run("dev", "config rollback shop/live " + good).assertFails(ExitCode.FAILED, "use the prefix shop/live/");
+        assertNotes("dev", "config rollback shop/liev/ " + good, "check its spelling");
+    }
+
+    @Test
     void aRollbackThatIsRefusedAbortsNothing() {
         String rollout = admin("config set orders/prod/size 1 --stage zone=a:1h --emergency test");
 
@@ -180,6 +189,7 @@ final class GoingBackCommandsTest {
                 "the protection of shop/live/",
                 "the role app-shop.live",
                 "the user shop.live",
+                "parley app new",
                 removal.contains("rename") ? "store has no entries afterwards, but keeps" : "");
         assertEquals("20", admin("config get shop/live/pool"));
     }
@@ -202,7 +212,10 @@ final class GoingBackCommandsTest {
 
         node.run("dev", "app rename mail post --review").assertFails(ExitCode.FAILED, "read secret mail/live/*");
         node.run("dev", "app rename shop mine --review").assertFails(ExitCode.FAILED, "read secret shop/prod/*");
-        node.output("lead", "config review approve " + node.output("dev", "app rename shop store --review"));
+        CommandRun approval =
+                node.run("lead", "config review approve " + node.output("dev", "app rename shop store --review"));
+        approval.output();
+        assertFalse(approval.errors().contains("deletes"), approval::errors);
         assertEquals("hunter2", admin("config get store/prod/password --secret"));
     }
 }

@@ -119,7 +119,8 @@ final class ReleaseCommandsTest {
         String conflict = admin("config set shop/live/changed 3");
 
         assertRefused("dev", "config undo " + release, "shop/live/changed was changed again");
-        assertRefused("dev", "config undo 999", "changed no entry");
+        assertRefused("dev", "config undo 999", "does not exist yet");
+        assertRefused("dev", "config undo 1", "changed no entry");
         admin("config undo " + conflict);
         String undone = admin("config undo " + release);
 
