@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -38,7 +39,7 @@ public record ProfileEffect(List<ValueChange> values, List<String> problems, Lis
         List<ValueChange> values = new ArrayList<>();
         for (Property property : after.properties()) {
             Bytes former = old.remove(property.name());
-            if (!property.json().equals(former)) {
+            if (!Objects.equals(former, property.json())) {
                 values.add(new ValueChange(property.name(), former, property.json()));
             }
         }
