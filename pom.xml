@@ -41,6 +41,7 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>2.22.4</jackson.version>
     <javalin.version>7.2.3</javalin.version>
+    <jimfs.version>1.3.1</jimfs.version>
     <!-- The newest patch of the minor version that Javalin uses. -->
     <jetty.version>12.1.15</jetty.version>
     <micrometer.version>1.16.9</micrometer.version>
@@ -352,6 +353,11 @@
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-registry-prometheus</artifactId>
         <version>${micrometer.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.jimfs</groupId>
+        <artifactId>jimfs</artifactId>
+        <version>${jimfs.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

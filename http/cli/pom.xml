@@ -107,6 +107,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>com.google.jimfs</groupId>
+      <artifactId>jimfs</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
       <scope>test</scope>
@@ -267,6 +272,23 @@
                 <argument>${project.basedir}/src/build/commit</argument>
               </arguments>
               <outputFile>${project.build.outputDirectory}/dev/parley/http/cli/commit.txt</outputFile>
+            </configuration>
+          </execution>
+          <execution>
+            <id>upgrade-picocli</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-cp</argument>
+                <argument>${project.basedir}/../target/parley.jar</argument>
+                <argument>${project.basedir}/src/build/UpgradePicocli.java</argument>
+                <argument>${project.basedir}/../target/parley.jar</argument>
+              </arguments>
             </configuration>
           </execution>
         </executions>

@@ -18,6 +18,7 @@ import dev.parley.http.cli.cert.CertCommands;
 import dev.parley.http.cli.config.ConfigCommands;
 import dev.parley.http.cli.doctor.DoctorCommand;
 import dev.parley.http.cli.etcd.EtcdCommands;
+import dev.parley.http.cli.help.AbsentCommand;
 import dev.parley.http.cli.help.BuildVersion;
 import dev.parley.http.cli.help.CommandHelp;
 import dev.parley.http.cli.help.CompletionCommand;
@@ -40,6 +41,7 @@ import dev.parley.http.cli.shared.output.OutputForm;
 import dev.parley.http.cli.shared.output.PrintingCommand;
 import dev.parley.http.cli.shared.terminal.BaseCommand;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.GivenOptions;
 import dev.parley.http.cli.shared.terminal.OneLine;
@@ -57,7 +59,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -75,24 +76,26 @@ public final class CommandTree {
     private final CommandLine root;
 
     public CommandTree(Terminal terminal) {
-        this(terminal, commands(terminal).keySet());
+        this(terminal, List.of());
     }
 
     /** The part of the tree that these words need; to make all of it takes longer than most commands. */
     public static CommandTree of(Terminal terminal, List<String> words) {
-        int command = flagsBefore(words);
-        boolean isEnough = command < words.size()
-                && !words.get(command).equals("completion")
-                && commands(terminal).containsKey(words.get(command));
-        return isEnough ? new CommandTree(terminal, Set.of(words.get(command))) : new CommandTree(terminal);
+        return new CommandTree(terminal, words.subList(Math.min(flagsBefore(words), words.size()), words.size()));
     }
 
-    private CommandTree(Terminal terminal, Set<String> names) {
+    /** @param words begin with the name of the only command that is needed, or else all are added */
+    private CommandTree(Terminal terminal, List<String> words) {
         this.terminal = terminal;
         root = new CommandLine(new Root());
-        commands(terminal).forEach((name, command) -> {
-            if (names.contains(name)) {
-                root.addSubcommand(name, command.get());
+        Map<String, Supplier<Object>> commands = commands(terminal);
+        String chosen = words.isEmpty() ? "" : words.getFirst();
+        boolean needsAll = chosen.equals("completion") || !commands.containsKey(chosen);
+        List<String> rest = needsAll ? List.of() : words.subList(1, words.size());
+        commands.forEach((name, command) -> {
+            if (needsAll || name.equals(chosen)) {
+                CommandLine line = CommandGroup.lineOf(AbsentCommand.ifMissing(command));
+                root.addSubcommand(name, CommandGroup.expand(line, rest));
             }
         });
         everywhere(root.getCommandSpec());

@@ -1,9 +1,7 @@
 package dev.parley.http.cli;
 
-import dev.parley.coordination.zookeeper.server.JvmSettings;
 import dev.parley.http.cli.kv.PlainKvCommand;
-import dev.parley.http.cli.node.DevCommand;
-import dev.parley.http.cli.node.NodeCommand;
+import dev.parley.http.cli.shared.client.WarmUp;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.StandardOutput;
 import dev.parley.http.cli.shared.terminal.StartWords;
@@ -18,10 +16,15 @@ import picocli.CommandLine;
 
 /** Where the program begins. */
 public final class Main {
+    /** A node must configure Java's networking and logging before their first use. */
+    private static final List<String> STARTS_NODES = List.of("dev", "node", "cluster", "train");
+
     private Main() {}
 
     public static void main(String[] arguments) {
         NameService.keepLastAnswers();
+        // Otherwise picocli searches the jar for Groovy.
+        System.setProperty("picocli.disable.closures", "true");
         // System.out keeps to itself that a disk is full.
         var out = new StandardOutput(new FileOutputStream(FileDescriptor.out), StreamKind.of(1));
         var terminal = Terminal.of(
@@ -45,8 +48,13 @@ public final class Main {
 
     /** Runs one command line and returns its exit code. */
     public static int run(List<String> words, Terminal terminal) {
-        Optional<Runnable> plain = plain(words, terminal);
+        String command = words.isEmpty() ? "" : words.getFirst();
+        Optional<Runnable> plain =
+                command.equals("kv") ? PlainKvCommand.of(words.subList(1, words.size()), terminal) : Optional.empty();
         if (plain.isEmpty()) {
+            if (!STARTS_NODES.contains(command)) {
+                WarmUp.start();
+            }
             return CommandTree.of(terminal, words).run(words.toArray(String[]::new));
         }
         try {
@@ -55,32 +63,6 @@ public final class Main {
         } catch (RuntimeException failure) {
             return CommandExit.ended(terminal, CommandExit.failed(terminal, failure, false));
         }
-    }
-
-    /**
-     * Parses the commands whose start time matters most without picocli. The JVM keeps no class of picocli in its cache, because they are
-     * compiled for Java 5, so loading them would take a third of the time until a node is ready.
-     *
-     * @return empty when the words are of another command, or leave a question that {@link CommandTree} has to answer
-     */
-    private static Optional<Runnable> plain(List<String> words, Terminal terminal) {
-        if (words.isEmpty()) {
-            return Optional.empty();
-        }
-        List<String> rest = words.subList(1, words.size());
-        return switch (words.getFirst()) {
-            case "dev" -> DevCommand.plain(rest, terminal).map(Main::preloading);
-            case "node" -> NodeCommand.plain(rest, terminal).map(Main::preloading);
-            case "kv" -> PlainKvCommand.of(rest, terminal);
-            default -> Optional.empty();
-        };
-    }
-
-    private static Runnable preloading(Runnable node) {
-        return () -> {
-            JvmSettings.preload();
-            node.run();
-        };
     }
 
     /** All commands, ready to execute with the streams and the environment of this process; they answer with the exit code. */

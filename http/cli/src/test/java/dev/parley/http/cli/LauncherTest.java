@@ -48,7 +48,16 @@ final class LauncherTest {
         List<String> words = words("-Xmx1g -Da=*\r", "kv", "a b", "@a");
 
         assertEquals(
-                List.of("-Xmx1g", "-Da=*", "-jar", jar.toRealPath().toString(), "kv", "a b", "@a", "LC_ALL=C.UTF-8"),
+                List.of(
+                        "-Xmx1g",
+                        "-Da=*",
+                        "-cp",
+                        jar.toRealPath().toString(),
+                        Main.class.getName(),
+                        "kv",
+                        "a b",
+                        "@a",
+                        "LC_ALL=C.UTF-8"),
                 words.subList(words.indexOf("-Xmx1g"), words.size()));
         assertTrue(words.contains("-Xmx384m") && words.indexOf("-Xmx384m") < words.indexOf("-Xmx1g"), words.toString());
         assertTrue(words.contains("-Xlog:all=warning:stderr"), words.toString());

@@ -3,6 +3,7 @@ package dev.parley.http.kubernetes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.parley.http.cli.cert.CertCommands;
+import dev.parley.http.cli.shared.terminal.CommandGroup;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -48,7 +49,7 @@ record DocumentedSecrets(Path folder, List<String> certificates) {
 
     /** @param home an empty folder */
     static DocumentedSecrets make(Path home) throws IOException, InterruptedException {
-        var cert = CertCommands.line().setOut(new PrintWriter(Writer.nullWriter()));
+        var cert = CommandGroup.expand(CertCommands.line(), List.of()).setOut(new PrintWriter(Writer.nullWriter()));
         String made = home.resolve("made").toString();
         assertEquals(0, cert.execute("create", "--out", made, "parley.default=parley-0.parley-members"));
         StandIn.write(home.resolve("parley"), PARLEY);

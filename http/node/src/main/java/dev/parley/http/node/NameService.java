@@ -1,10 +1,9 @@
 package dev.parley.http.node;
 
-import java.security.Security;
-
 /** How this process finds addresses by name. */
 public final class NameService {
-    private static final String STALE_SECONDS = "networkaddress.cache.stale.ttl";
+    /** Setting its twin, the security property {@code networkaddress.cache.stale.ttl}, would start Java's logging for every command. */
+    private static final String STALE_SECONDS = "sun.net.inetaddr.stale.ttl";
 
     /** A week, which is the most that Java takes. */
     private static final String WEEK = "604800";
@@ -16,6 +15,6 @@ public final class NameService {
      * there must not take the others from a node that has them. Java reads this once, so it comes before the first look-up.
      */
     public static void keepLastAnswers() {
-        Security.setProperty(STALE_SECONDS, WEEK);
+        System.setProperty(STALE_SECONDS, WEEK);
     }
 }

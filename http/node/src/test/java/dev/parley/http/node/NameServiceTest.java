@@ -2,7 +2,6 @@ package dev.parley.http.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.security.Security;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -11,6 +10,6 @@ final class NameServiceTest {
     @DisplayName("a name service that fails takes no address from a node that had it")
     void theLastAnswerOfTheNameServiceIsKept() {
         NameService.keepLastAnswers();
-        assertEquals("604800", Security.getProperty("networkaddress.cache.stale.ttl"));
+        assertEquals("604800", System.getProperty("sun.net.inetaddr.stale.ttl"));
     }
 }

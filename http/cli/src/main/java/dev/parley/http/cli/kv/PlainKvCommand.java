@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Runs {@code kv get <key>} and {@code kv put <key> <value>} without picocli. Scripts run these two in loops, and picocli would be more than
+ * Runs {@code kv get <key>} and {@code kv put <key> <value>} without picocli. Scripts run these two in loops, and picocli would be nearly
  * half of their processor time. They may be followed by {@code --endpoint}; every other form is left to {@link KvCommands}.
  */
 public final class PlainKvCommand {

@@ -1,11 +1,11 @@
 package dev.parley.http.cli.node;
 
+import dev.parley.coordination.zookeeper.server.JvmSettings;
 import dev.parley.http.cli.cert.SecureNodes;
 import dev.parley.http.cli.help.BuildVersion;
 import dev.parley.http.cli.shared.client.AccessFile;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
-import dev.parley.http.cli.shared.terminal.PlainFlags;
 import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.node.FreePorts;
 import dev.parley.http.node.config.ConfigException;
@@ -52,12 +52,6 @@ public final class DevCommand implements Runnable {
         this.terminal = terminal;
     }
 
-    /** The command with these flags; empty when they are not plain. */
-    public static Optional<Runnable> plain(List<String> words, Terminal terminal) {
-        var command = new DevCommand(terminal);
-        return PlainFlags.read(words, command.flags::take) ? Optional.of(command) : Optional.empty();
-    }
-
     public static CommandLine line(Terminal terminal) {
         var command = new DevCommand(terminal);
         var line = new CommandLine(command);
@@ -67,6 +61,7 @@ public final class DevCommand implements Runnable {
 
     @Override
     public void run() {
+        JvmSettings.preload();
         flags.warnOfSecrets(terminal.err());
         Map<Setting, String> defaults = new EnumMap<>(DEFAULTS);
         Optional<SecureNodes> security = secure ? Optional.of(SecureNodes.in(dataDirectory())) : Optional.empty();

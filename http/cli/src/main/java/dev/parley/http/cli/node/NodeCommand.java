@@ -1,8 +1,8 @@
 package dev.parley.http.cli.node;
 
+import dev.parley.coordination.zookeeper.server.JvmSettings;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
-import dev.parley.http.cli.shared.terminal.PlainFlags;
 import dev.parley.http.cli.shared.terminal.ServiceStart;
 import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.node.ClusterLookup;
@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -61,14 +60,6 @@ public final class NodeCommand implements Runnable {
         this.terminal = terminal;
     }
 
-    /** The command with these flags; empty when they are not plain. */
-    public static Optional<Runnable> plain(List<String> words, Terminal terminal) {
-        var command = new NodeCommand(terminal);
-        command.endWithStdin = !words.isEmpty() && words.getFirst().equals(END_WITH_STDIN);
-        List<String> flags = words.subList(command.endWithStdin ? 1 : 0, words.size());
-        return PlainFlags.read(flags, command.flags::take) ? Optional.of(command) : Optional.empty();
-    }
-
     public static CommandLine line(Terminal terminal) {
         var command = new NodeCommand(terminal);
         var line = new CommandLine(command);
@@ -78,6 +69,7 @@ public final class NodeCommand implements Runnable {
 
     @Override
     public void run() {
+        JvmSettings.preload();
         flags.warnOfSecrets(terminal.err());
         join = join.isEmpty() || join.contains("://") ? join : "http://" + join;
         NodeConfig config = join.isEmpty() ? configured() : joined();

@@ -6,7 +6,6 @@ import dev.parley.http.node.config.Setting;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -59,15 +58,6 @@ final class SettingFlags {
                     .description(description.replace("%", "%%"))
                     .build());
         }
-    }
-
-    /** Takes a flag without a command's specification. @return false when it is none of a setting, or was given before */
-    boolean take(String flag, String value) {
-        return Arrays.stream(Setting.values())
-                .filter(setting -> flag.equals("--" + setting.key()) || flag.equals(SHORT.get(setting)))
-                .findFirst()
-                .map(setting -> given.putIfAbsent(setting, value) == null)
-                .orElse(false);
     }
 
     private static ISetter set(java.util.function.Consumer<String> setter) {

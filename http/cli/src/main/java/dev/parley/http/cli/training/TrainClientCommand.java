@@ -29,6 +29,12 @@ public final class TrainClientCommand extends BaseCommand implements Runnable {
             "config set train/prod/pool 50",
             "config get train/prod/pool",
             "config list train/",
+            "config history train/",
+            "config explain train --profile prod",
+            "lease grant 1m",
+            "locks list",
+            "user list",
+            "members list",
             "status");
 
     private final ToIntFunction<List<String>> commandLine;
@@ -46,11 +52,15 @@ public final class TrainClientCommand extends BaseCommand implements Runnable {
         }
         COMMANDS.forEach(command -> run(List.of(command.split(" "))));
         try {
-            Path file = Files.writeString(Files.createTempFile("parley-training", ".yml"), "pool: 20\ndb: {url: a}\n");
+            Path directory = Files.createTempDirectory("parley-training");
+            Path file = Files.writeString(directory.resolve("train-prod.yml"), "pool: 20\ndb: {url: a, tls: true}\n");
             try {
                 run(List.of("config", "plan", "--to", "train/prod/", file.toString()));
+                run(List.of("config", "plan", "--profiles", "prod", file.toString()));
+                run(List.of("config", "apply", "--profiles", "prod", "--yes", directory.toString()));
             } finally {
                 Files.delete(file);
+                Files.delete(directory);
             }
         } catch (IOException failure) {
             throw new CommandFailure(ExitCode.FAILED, "cannot write a file to plan: " + FileFailure.sentence(failure));

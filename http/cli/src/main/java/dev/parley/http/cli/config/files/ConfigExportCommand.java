@@ -13,10 +13,10 @@ import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FileFailure;
 import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.cli.shared.terminal.OwnerOnlyFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -155,8 +155,7 @@ public final class ConfigExportCommand extends AskingCommand {
     }
 
     private void create(String name, String text) throws IOException {
-        var permissions = PosixFilePermissions.fromString(opensSecrets ? "rw-------" : "rw-rw-rw-");
-        Files.writeString(
-                Files.createFile(directory.resolve(name), PosixFilePermissions.asFileAttribute(permissions)), text);
+        Path file = directory.resolve(name);
+        Files.writeString(opensSecrets ? OwnerOnlyFile.create(file) : Files.createFile(file), text);
     }
 }

@@ -9,6 +9,7 @@ import dev.parley.http.cli.shared.client.Stages;
 import dev.parley.http.cli.shared.output.Fields;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.FreeText;
 import dev.parley.http.cli.shared.terminal.OneLine;
 import java.util.ArrayList;
@@ -27,12 +28,14 @@ public final class ProtectionCommands {
     private ProtectionCommands() {}
 
     public static CommandLine addTo(CommandLine config) {
-        return config.addSubcommand(new Protect())
-                .addSubcommand(new Unprotect())
-                .addSubcommand(new ListProtections())
-                .addSubcommand(new Freeze())
-                .addSubcommand(new Unfreeze())
-                .addSubcommand(new ListFreezes());
+        return CommandGroup.add(
+                config,
+                new Protect(),
+                new Unprotect(),
+                new ListProtections(),
+                new Freeze(),
+                new Unfreeze(),
+                new ListFreezes());
     }
 
     private static String rules(JsonNode protection) {

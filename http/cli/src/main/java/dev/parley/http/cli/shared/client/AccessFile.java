@@ -3,6 +3,7 @@ package dev.parley.http.cli.shared.client;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FileFailure;
+import dev.parley.http.cli.shared.terminal.OwnerOnlyFile;
 import dev.parley.http.node.config.ConfigException;
 import dev.parley.http.node.config.TextFile;
 import dev.parley.http.oidc.Jwt;
@@ -11,7 +12,6 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 
 /** A token in a file, as the header that carries it: {@code curl -H @orders.access} takes it as it is. Only its owner can read it. */
@@ -34,13 +34,7 @@ public final class AccessFile {
 
     public static void write(Path file, String token) {
         try {
-            boolean posix =
-                    Files.getFileStore(file.toAbsolutePath().getParent()).supportsFileAttributeView("posix");
-            if (posix) {
-                Files.createFile(
-                        file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            }
-            Files.writeString(file, BEGINNING + token + "\n");
+            Files.writeString(OwnerOnlyFile.create(file), BEGINNING + token + "\n");
         } catch (IOException failure) {
             throw new CommandFailure(ExitCode.FAILED, FileFailure.sentence(failure));
         }

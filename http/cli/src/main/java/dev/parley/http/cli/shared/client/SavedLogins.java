@@ -25,6 +25,7 @@ public final class SavedLogins {
     public static final String HOME = "HOME";
     public static final String STATE_HOME = "XDG_STATE_HOME";
 
+    private static final String WINDOWS_HOME = "USERPROFILE";
     private static final String SUFFIX = ".access";
 
     private final Path directory;
@@ -36,7 +37,7 @@ public final class SavedLogins {
     /** Returns empty if the user has no usable home directory. */
     public static Optional<SavedLogins> of(Map<String, String> environment) {
         String stateHome = environment.getOrDefault(STATE_HOME, "");
-        String home = environment.getOrDefault(HOME, "");
+        String home = environment.getOrDefault(HOME, environment.getOrDefault(WINDOWS_HOME, ""));
         try {
             Path path = stateHome.isEmpty() ? Path.of(home, ".local", "state") : Path.of(stateHome);
             return path.isAbsolute() ? Optional.of(new SavedLogins(path)) : Optional.empty();

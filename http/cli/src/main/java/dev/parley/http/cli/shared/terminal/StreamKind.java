@@ -1,5 +1,6 @@
 package dev.parley.http.cli.shared.terminal;
 
+import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,8 +18,19 @@ public enum StreamKind {
         try {
             return ofTarget(Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor))
                     .toString());
-        } catch (IOException unknown) {
-            return OTHER;
+        } catch (IOException noProcFileSystem) {
+            return hasConsole() ? TERMINAL : OTHER;
+        }
+    }
+
+    /** Java 22 to 24 have a console even without a terminal. They tell the difference by a method that Java 21 lacks. */
+    private static boolean hasConsole() {
+        Console console = System.console();
+        try {
+            return console != null
+                    && (Boolean) Console.class.getMethod("isTerminal").invoke(console);
+        } catch (ReflectiveOperationException java21) {
+            return true;
         }
     }
 
