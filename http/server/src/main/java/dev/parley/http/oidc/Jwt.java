@@ -1,5 +1,6 @@
 package dev.parley.http.oidc;
 
+import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.JWSObject;
 import dev.parley.store.access.IssuerSettings;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,9 @@ public final class Jwt {
 
     /** Other types, such as logout tokens, are signed with the same keys but are not credentials (RFC 8725, section 3.11). */
     private static final Pattern TYPES = Pattern.compile("(?i)(application/)?(jwt|at\\+jwt|jose)");
+
+    private static final Set<JWSAlgorithm> EC_ALGORITHMS =
+            Set.of(JWSAlgorithm.ES256, JWSAlgorithm.ES384, JWSAlgorithm.ES512);
 
     private final JWSObject signed;
     private final Map<String, Object> claims;
@@ -66,7 +71,8 @@ public final class Jwt {
     }
 
     private static void checkHeader(JWSHeader header) throws InvalidJwt {
-        if (!KeySet.supports(header.getAlgorithm())) {
+        if (!JWSAlgorithm.Family.RSA.contains(header.getAlgorithm())
+                && !EC_ALGORITHMS.contains(header.getAlgorithm())) {
             throw new InvalidJwt("The JWT's algorithm must be RS256, PS256, ES256, or a variant with 384 or 512 bits.");
         }
         if (header.getType() != null

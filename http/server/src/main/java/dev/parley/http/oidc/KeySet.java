@@ -45,10 +45,6 @@ public final class KeySet {
         this.keys = keys;
     }
 
-    static boolean supports(JWSAlgorithm algorithm) {
-        return JWSAlgorithm.Family.RSA.contains(algorithm) || CURVES.containsValue(algorithm);
-    }
-
     /** Reads a JSON Web Key Set. As RFC 7517 recommends, unusable keys are skipped, but at least one key must remain. */
     public static KeySet parse(byte[] json) throws ProviderFailure {
         if (json.length > ProviderClient.BODY_BYTES_MAX) {
