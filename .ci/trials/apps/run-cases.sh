@@ -121,7 +121,7 @@ spring_reload() {
     token=$(token "$application")
     put "$application/prod/db/pool" 20
     PARLEY_URLS=$url/spring PARLEY_TOKEN=$token start_run "$application" "$application,zone=a" \
-      --reload "curl -fsS -X POST $address/actuator/refresh" --ready "curl -fs -o /dev/null $address/actuator/health" \
+      --reload "http://$address/actuator/refresh" --ready "http://$address/actuator/health" \
       -- "${small_java[@]}" -cp "$path:$apps/service" Service --spring.application.name="$application" --spring.profiles.active=prod \
       --server.address=127.0.0.1 --server.port=$((port + 7))
     await applied reported "$application" "$application/prod/"
@@ -135,7 +135,7 @@ spring_reload() {
 
     bad=$(start_rollout "$application/prod/db/pool" '"many"')
     await "stopped $application rejected" rollout_state "$bad"
-    expect_reason "$bad" "$application rejected it: --reload: exit code 22 after *"
+    expect_reason "$bad" "$application rejected it: --reload: HTTP 500 after *"
     await applied reported "$application" "$application/prod/"
     await "{\"pid\":$pid,\"pool\":30}" served 7
     stop_jobs
