@@ -94,7 +94,7 @@ public final class CommandTree {
         List<String> rest = needsAll ? List.of() : words.subList(1, words.size());
         commands.forEach((name, command) -> {
             if (needsAll || name.equals(chosen)) {
-                CommandLine line = CommandGroup.lineOf(AbsentCommand.ifMissing(command));
+                CommandLine line = CommandGroup.lineOf(AbsentCommand.ifMissing(name, command));
                 root.addSubcommand(name, CommandGroup.expand(line, rest));
             }
         });

@@ -6,6 +6,7 @@ import dev.parley.http.cli.shared.terminal.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Unmatched;
 
@@ -18,14 +19,16 @@ public final class AbsentCommand extends BaseCommand implements Runnable {
     private AbsentCommand() {}
 
     /** Returns the command, or a stand-in if this is the client's jar and {@code src/build/ClientJar.java} has left the command out. */
-    public static Object ifMissing(Supplier<Object> command) {
+    public static Object ifMissing(String name, Supplier<Object> command) {
         try {
             return command.get();
         } catch (NoClassDefFoundError missing) {
             if (AbsentCommand.class.getResource("/dev/parley/http/node/Node.class") != null) {
                 throw missing;
             }
-            return new AbsentCommand();
+            var standIn = new CommandLine(new AbsentCommand());
+            standIn.getCommandSpec().usageMessage().hidden(name.startsWith("train"));
+            return standIn;
         }
     }
 
