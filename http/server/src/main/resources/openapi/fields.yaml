@@ -748,7 +748,7 @@ schemas:
     data: The message, any JSON of up to 64 KiB
   ChannelPage:
     messages: The messages, in the order in which this node received them
-  NewChatMessage:
+  ChatMessageToSend:
     user: The name of the sender, up to 64 characters; the default is Guest
     text: The message, up to 8,192 bytes
   ChatPage:
@@ -1033,7 +1033,7 @@ schemas:
   SessionRequest:
     attempt: The secret from the beginning of the sign-in
     response: The fragment of the URL to which the callback redirected
-  StartedSession:
+  NewSession:
     id: The id of the token
     user: The name of the signed-in user
     roles: The roles that the person's groups grant

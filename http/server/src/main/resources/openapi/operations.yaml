@@ -270,7 +270,7 @@ groups and channels:
 
 chat:
   POST /v1/chat/rooms/<id>/messages:
-    {id: sendChatMessage, does: Send a message to a room, ask: /v1/chat/rooms/lobby/messages, query: [acks, timeout], body: NewChatMessage, example: {user: ann, text: hello}, 201: ChatMessage}
+    {id: sendChatMessage, does: Send a message to a room, ask: /v1/chat/rooms/lobby/messages, query: [acks, timeout], body: ChatMessageToSend, example: {user: ann, text: hello}, 201: ChatMessage}
   GET /v1/chat/rooms/<id>/messages:
     {id: listChatMessages, does: List the messages of a room, ask: /v1/chat/rooms/lobby/messages, query: [before, page], 200: ChatPage}
   GET /v1/chat/rooms:
@@ -404,7 +404,7 @@ access:
   GET /v1/access/sign-in/<name>/callback:
     {id: returnFromIssuer, does: Pass an issuer's response on to the console, ask: /v1/access/sign-in/corp/callback, 302: none}
   POST /v1/access/sessions:
-    {id: finishSignIn, does: Finish a sign-in, query: [timeout], body: SessionRequest, example: {attempt: Y29ycA.c2ln, response: "callback=corp&code=1&state=2"}, 201: StartedSession}
+    {id: finishSignIn, does: Finish a sign-in, query: [timeout], body: SessionRequest, example: {attempt: Y29ycA.c2ln, response: "callback=corp&code=1&state=2"}, 201: NewSession}
   POST /v1/access/tickets:
     {id: makeTicket, does: Create a short-lived ticket with which a browser can open a stream, 201: Ticket}
   GET /v1/access/check:

@@ -297,7 +297,7 @@ schemas:
   Published: {id: text}
   ChannelMessage: {id: text, node: text, at: time, data: json}
   ChannelPage: {messages: [ChannelMessage], next: text or null}
-  NewChatMessage: {(user): text, text: text}
+  ChatMessageToSend: {(user): text, text: text}
   ChatPage: {room: text, messages: [ChatMessage], more: boolean, position: text}
   ChatRoom: {room: text, messages: integer, dropped: integer, last_at: time}
   ChatRoomList: {rooms: [ChatRoom], (filtered): boolean}
@@ -358,7 +358,7 @@ schemas:
   SignInRequest: {console_url: text, (terminal): boolean}
   SignInAttempt: {url: text, attempt: text}
   SessionRequest: {attempt: text, response: text}
-  StartedSession: {id: text, user: text, roles: [text], token: text, expires_at: time, revision: integer}
+  NewSession: {id: text, user: text, roles: [text], token: text, expires_at: time, revision: integer}
   Ticket: {ticket: text, ttl: duration}
   Permitted: {allowed: boolean, (missing): text, roles: [text]}
   Refusal: {user: text, missing: text, times: integer}
