@@ -99,12 +99,6 @@ class Cluster:
                 require(status >= 500 and time.monotonic() < deadline, f"{method} {target}: {status} {text}")
             time.sleep(0.2)
 
-    def await_revision(self, revision: int) -> None:
-        target, headers = f"/v1/kv?limit=1&keys_only&min_revision={revision}", {"Authorization": self._authorization}
-        eventually(
-            "the nodes' responses", [200] * len(NODES), lambda: [self._send(node, "GET", target, None, headers)[0] for node in NODES]
-        )
-
     def _send(self, node: int, method: str, target: str, body: bytes | None, headers: dict[str, str]) -> tuple[int, str]:
         connection = http.client.HTTPSConnection("127.0.0.1", self._ports[node], timeout=15, context=self._tls)
         try:

@@ -39,8 +39,6 @@ class Trial:
     def new_token(self, ttl: str) -> str:
         """Replaces the token in the access file, and returns its id."""
         created = self.cluster.call("POST", "/v1/access/tokens", {"user": self.app, "ttl": ttl})
-        # A node that has not applied the token yet may refuse it.
-        self.cluster.await_revision(created["revision"])
         self.use_token(created["token"])
         return str(created["id"])
 

@@ -118,7 +118,9 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
 
     /** Whether a request with these credentials must be authenticated on a thread of its own. */
     public boolean mayBlockOn(Optional<String> authorization) {
-        return authorization.isPresent() && authenticator.isUnverifiedJwt(authorization.get());
+        return authorization
+                .filter(shown -> authenticator.isUnverifiedJwt(shown) || authenticator.isUnknownToken(shown))
+                .isPresent();
     }
 
     /** Whether the caller was authenticated by a JWT that has since expired. */

@@ -34,6 +34,8 @@ final class AgreedRights implements AutoCloseable {
     /** While this node cannot follow the cluster, the last rights that it knew decide, for so long. */
     private static final Duration KNOWN_FOR = Duration.ofHours(1);
 
+    private static final Duration CATCH_UP_MAX = Duration.ofSeconds(1);
+
     private static final Executor AGAIN = CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS, Runnable::run);
 
     /** Rights as of one moment, with what was looked up since. */
@@ -120,6 +122,15 @@ final class AgreedRights implements AutoCloseable {
                 mark.setInDoubt(state.since() > 0);
             }
             return Optional.of(view.position().revision());
+        }
+    }
+
+    /** Waits briefly until this node has applied what the cluster has agreed on. A node that is cut off keeps the rights that it knows. */
+    void catchUp() {
+        if (replica.status().ready()
+                && replica.readLinearizable(0, CATCH_UP_MAX) instanceof Replica.Reading.Ready ready) {
+            ready.close();
+            refresh();
         }
     }
 

@@ -76,12 +76,29 @@ final class Authenticator {
                 throw refused;
             }
         }
+        if (isUnknownToken(authorization)) {
+            // Another node may have just issued the token, and a client that gets 401 gives up and deletes its cache.
+            rights.catchUp();
+        }
         if (isBasic(authorization)) {
             String encoded = authorization.substring(6).strip();
             return nameAndPassword(encoded).flatMap(both -> ofToken(both[1])).or(() -> ofPassword(encoded, address));
         }
         Optional<Proof> proof = ofToken(authorization);
         return proof.isPresent() ? proof : failures.check(address, Optional::empty);
+    }
+
+    /** Whether {@link #check} would wait for the cluster, because this node has no token with this one's id. */
+    boolean isUnknownToken(String authorization) {
+        if (cached(authorization).isPresent() || !rights.are(Access.Mode.ENFORCE)) {
+            return false;
+        }
+        Optional<String> token = isBasic(authorization)
+                ? nameAndPassword(authorization.substring(6).strip()).map(both -> both[1])
+                : Optional.of(tokenIn(authorization));
+        return token.flatMap(TokenSecret::parse)
+                .filter(secret -> rights.token(secret.id()).isEmpty())
+                .isPresent();
     }
 
     /** Whether {@link #check} would verify a signature, and might wait for an issuer. */
