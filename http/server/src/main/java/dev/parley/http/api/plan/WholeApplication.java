@@ -14,6 +14,7 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.view.ConfigEntry;
 import dev.parley.store.view.Rollout;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -59,7 +60,9 @@ final class WholeApplication {
             return keepsOld || changes.add(new ConfigChange(path, Optional.empty()));
         });
         return new Draft(
-                changes.toList(),
+                changes.toList().stream()
+                        .sorted(Comparator.comparing(ConfigChange::path))
+                        .toList(),
                 List.of(application + "/", newName + "/"),
                 (keepsOld ? "Copy " : "Rename ") + application + " to " + newName,
                 List.of(),

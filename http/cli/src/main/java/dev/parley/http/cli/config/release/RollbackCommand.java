@@ -179,7 +179,7 @@ public final class RollbackCommand extends RevertingCommand {
         List<RolloutInRange> rollouts = RolloutInRange.allOf(result);
         rollouts.stream().filter(RolloutInRange::isAborted).forEach(rollout -> note("aborted " + rollout.title()));
         if (result.has("proposal")) {
-            note(change.outcome(result));
+            report(change.outcome(result));
         } else {
             note((rollouts.isEmpty() ? "nothing differs" : "no stored entry differs") + " from revision " + revision);
         }
