@@ -36,6 +36,7 @@ public final class LockedJob {
     private final Duration stopTimeout;
     private final Terminal terminal;
     private final Wakeups wakeups = new Wakeups();
+    private final Object starting = new Object();
     private volatile @Nullable ChildProcess started;
     private volatile @Nullable String stopSignal;
 
@@ -59,8 +60,7 @@ public final class LockedJob {
         try (var signals = new PosixSignals(STOP_SIGNALS, this::signalReceived)) {
             int exitCode;
             try (grant;
-                    ChildProcess job = ChildProcess.job(program, environment, this::timeUntilKill)) {
-                started = job;
+                    ChildProcess job = start(program, environment)) {
                 exitCode = supervise(job);
             }
             String signal = stopSignal;
@@ -68,8 +68,20 @@ public final class LockedJob {
         }
     }
 
+    /** The job runs before its start returns, and a Ctrl-C in between must wait to learn that there is a job. */
+    private ChildProcess start(List<String> program, Map<String, String> environment) throws IOException {
+        synchronized (starting) {
+            ChildProcess job = ChildProcess.job(program, environment, this::timeUntilKill);
+            started = job;
+            return job;
+        }
+    }
+
     private void signalReceived(String name) {
-        ChildProcess job = started;
+        ChildProcess job;
+        synchronized (starting) {
+            job = started;
+        }
         if (!name.equals("INT") || job == null || !job.isCtrlC()) {
             stopSignal = name;
             wakeups.wake();

@@ -40,6 +40,9 @@ final class ProgramRunner implements AutoCloseable {
     /** The exit codes of a program that a signal ended which was passed on during this step. */
     private final Set<Integer> signalExitCodes = ConcurrentHashMap.newKeySet();
 
+    /** A program runs before its start returns, and a signal in between must wait to learn that there is a program. */
+    private final Object starting = new Object();
+
     private volatile @Nullable ChildProcess program;
     private volatile @Nullable String stopSignal;
 
@@ -59,7 +62,10 @@ final class ProgramRunner implements AutoCloseable {
 
     /** A signal to {@code run}. TERM and INT stop the program for good, unless it has got Ctrl-C itself. The others are only passed on. */
     void signalReceived(String name) {
-        ChildProcess running = program;
+        ChildProcess running;
+        synchronized (starting) {
+            running = program;
+        }
         if (name.equals("INT") && running != null && running.isCtrlC()) {
             wakeups.wake();
         } else if (name.equals("TERM") || name.equals("INT")) {
@@ -170,9 +176,11 @@ final class ProgramRunner implements AutoCloseable {
         // Variables cannot be changed later, and would hide the newer values of a program that reloads.
         Map<String, String> variables = options.mode() == UpdateMode.RESTART ? withVariables(config) : environment;
         try {
-            ChildProcess started = ChildProcess.program(options.program(), variables);
-            configuredAt = System.nanoTime();
-            program = watched(started);
+            synchronized (starting) {
+                ChildProcess started = ChildProcess.program(options.program(), variables);
+                configuredAt = System.nanoTime();
+                program = watched(started);
+            }
             return StepResult.SUCCEEDED;
         } catch (IOException failure) {
             return new StepFailed("the program cannot be started: " + failure.getMessage());
