@@ -47,8 +47,8 @@ final class UserRetirement {
     }
 
     /**
-     * Catches up on a user of this name who was deleted below {@link EntryCodec#LEVEL_OF_PLANS}. Only a protection or a review proves
-     * that there was one, because without access control a client can give any name as the author of a change.
+     * Ends what is left of an earlier user of this name who was deleted before format level 13. Only a protection or a review proves
+     * that such a user existed, because without access control a client can give any name as the author of a change.
      */
     static void beforeCreation(BatchContext run, String user) {
         Set<String> users = Set.of(user);

@@ -126,8 +126,8 @@ public record EffectDigest(Bytes digest, long revision, SortedMap<String, Bytes>
     }
 
     /**
-     * The applications that the author has compared as a whole, and that lose all their entries. A rename or deletion that would leave a
-     * newer entry behind is no longer the change that was requested.
+     * The applications that lose all their entries, and whose whole prefix is in the condition {@code unchanged}. A rename or deletion
+     * that would leave a newer entry behind is no longer the change that was requested.
      */
     private static Stream<String> deletedApplications(ProposedLayers layers, ReviewedChange change) {
         Set<KeyRange> compared = change.entries().flatMap(ProposeChecked::unchanged).stream()
