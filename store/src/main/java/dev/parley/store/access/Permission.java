@@ -34,7 +34,7 @@ public record Permission(Verb verb, AccessKind kind, KeyRange range, Optional<St
      * Whether the profile, if there is one, includes all of these names. A profile cannot be read without its base layers, so reading includes
      * them. Writing does not, because a change of a base layer reaches every other profile too.
      */
-    boolean profileIncludes(KeyRange names) {
+    public boolean profileIncludes(KeyRange names) {
         if (profile.isEmpty()) {
             return true;
         }

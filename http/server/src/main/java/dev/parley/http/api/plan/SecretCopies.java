@@ -6,7 +6,6 @@ import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.secret.HistoryRedactor;
-import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.store.access.AccessKind;
@@ -92,6 +91,6 @@ public record SecretCopies(SealingKeys keys, RandomGenerator nonces) {
     private static boolean opensPartOf(Permission permission, String layer) {
         return permission.kind() == AccessKind.SECRET
                 && permission.range().overlaps(Planning.range(layer))
-                && permission.profile().map(LayerNames.profileOf(layer)::equals).orElse(true);
+                && permission.profileIncludes(Planning.range(layer));
     }
 }

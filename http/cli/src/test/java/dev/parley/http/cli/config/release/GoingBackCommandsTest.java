@@ -218,4 +218,13 @@ final class GoingBackCommandsTest {
         assertFalse(approval.errors().contains("deletes"), approval::errors);
         assertEquals("hunter2", admin("config get store/prod/password --secret"));
     }
+
+    @Test
+    void aRenameCountsThatAPermissionForOneEnvironmentAlsoOpensTheBaseLayer() throws IOException {
+        admin("config set shop/_base/password --secret --emergency test");
+        node.addLimitedUser("tester", "read secret@staging mine/*");
+
+        node.run("dev", "app rename shop mine --review").assertFails(ExitCode.FAILED, "read secret shop/_base/*");
+        node.output("dev", "app rename shop store --review");
+    }
 }
