@@ -173,6 +173,11 @@ final class RolloutCommands {
         public void run() {
             NodeAnswer answer = askAbout(this, id, () -> get(URL + "/" + Endpoint.encodeName(id) + "?limit=1000"));
             StringBuilder text = new StringBuilder(line(answer.json(), true));
+            String state = answer.json().path("state").asText();
+            boolean isReverted = List.of("stopped", "aborted").contains(state);
+            if (isReverted) {
+                text.append("\n  the change was reverted");
+            }
             ReviewText.authorization(answer.json())
                     .ifPresent(words -> text.append("\n  ").append(words));
             if (answer.json().has("healthy")) {
@@ -186,8 +191,9 @@ final class RolloutCommands {
                                         ? ": " + health.path("reason").asText()
                                         : "");
             }
-            Targets.of(answer.json()).lines().forEach(line -> text.append("\n  ")
-                    .append(line));
+            Targets.of(answer.json())
+                    .lines(isReverted || state.equals("finished"))
+                    .forEach(line -> text.append("\n  ").append(line));
             for (JsonNode report : answer.json().path("reports")) {
                 text.append("\n  ").append(report.path("client").asText()).append("  ");
                 text.append(report.path("status").asText());

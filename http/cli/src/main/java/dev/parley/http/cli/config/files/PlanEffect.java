@@ -164,9 +164,10 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
         List<String> lines = affected.path("values")
                 .valueStream()
                 .limit(VALUES_SHOWN_MAX)
-                .map(value -> valuePair(value).line(""))
+                .flatMap(value -> valuePair(value).lines("").stream())
                 .collect(Collectors.toCollection(ArrayList::new));
-        int more = affected.path("differences").asInt() - lines.size();
+        int more = affected.path("differences").asInt()
+                - Math.min(affected.path("values").size(), VALUES_SHOWN_MAX);
         if (more > 0) {
             lines.add("and " + more + " more");
         }

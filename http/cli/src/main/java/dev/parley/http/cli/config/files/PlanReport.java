@@ -29,7 +29,9 @@ public final class PlanReport {
             if (!layer.items().isEmpty()) {
                 String prefix = layer.files().prefix();
                 lines.add(layer.files().origin() + " -> " + (prefix.isEmpty() ? "/" : prefix));
-                layer.items().forEach(item -> lines.add("  " + line(secrets.redactForDisplay(item))));
+                layer.items().stream()
+                        .flatMap(item -> lines(secrets.redactForDisplay(item)).stream())
+                        .forEach(line -> lines.add("  " + line));
             }
         }
         for (SchemaChange schema : plan.allSchemas()) {
@@ -46,16 +48,17 @@ public final class PlanReport {
                 + revision;
     }
 
-    private static String line(Item item) {
+    private static List<String> lines(Item item) {
         String path = shown(item.path()) + "  ";
         String from = item.from().map(JsonValues::shown).orElse("");
         String to = item.to().map(value -> JsonValues.shown(value.value())).orElse("");
         return switch (item.kind()) {
-            case ADD -> "+ " + path + to;
+            case ADD -> List.of("+ " + path + to);
             case CHANGE ->
-                "~ " + path + from + " -> " + to + (PlanSecrets.changesSecret(item) ? "  the secret changes" : "");
-            case DELETE -> "- " + path + from;
-            case KEEP -> "? " + path + from + "  " + whyKept(item);
+                new ChangedValue(item.from().orElseThrow(), item.to().orElseThrow().value())
+                        .lines(shown(item.path()), "", PlanSecrets.changesSecret(item) ? "  the secret changes" : "");
+            case DELETE -> List.of("- " + path + from);
+            case KEEP -> List.of("? " + path + from + "  " + whyKept(item));
         };
     }
 

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** Keeps passwords out of a plan, which often ends up in the log of a pipeline, and warns of those that are not sealed. */
 public final class PlanSecrets {
-    private static final TextNode HIDDEN = TextNode.valueOf("(hidden)");
+    static final TextNode HIDDEN = TextNode.valueOf("(hidden)");
 
     /** Only the end of a name counts, so that {@code token-uri} and {@code password.min-length} do not match. */
     private static final Pattern SECRET_NAME =

@@ -12,7 +12,14 @@ import java.util.stream.Stream;
  */
 public record ValuePair(String name, JsonNode item, String before, String after) {
     /** @param origin follows the old value */
-    public String line(String origin) {
+    public List<String> lines(String origin) {
+        if (item.has(before) && item.has(after)) {
+            return new ChangedValue(redacted(before), redacted(after)).lines(PlanReport.shown(name), origin, "");
+        }
+        return List.of(line(origin));
+    }
+
+    private String line(String origin) {
         String subject = PlanReport.shown(name) + "  ";
         if (!exists(before)) {
             return "+ " + subject + shown(after);

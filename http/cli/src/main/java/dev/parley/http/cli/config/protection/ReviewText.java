@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.coordination.secret.SealedText;
+import dev.parley.http.cli.config.files.ChangedValue;
 import dev.parley.http.cli.config.files.JsonValues;
 import dev.parley.http.cli.shared.client.Stages;
 import dev.parley.http.cli.shared.client.Targets;
@@ -131,7 +132,7 @@ public final class ReviewText {
         if (!review.path("paths").isEmpty()) {
             lines.add(delivery(review));
         }
-        review.path("changes").forEach(change -> lines.add("  " + change(change)));
+        review.path("changes").forEach(change -> change(change).forEach(line -> lines.add("  " + line)));
         review.path("schemas").forEach(schema -> lines.add("  " + schemaChange(schema)));
         if (!review.has("changes")) {
             lines.add("to see the values, you need the permission read config on "
@@ -166,27 +167,27 @@ public final class ReviewText {
                 + optional(" and the health query ", review.path("healthy"));
     }
 
-    private static String change(JsonNode change) {
+    private static List<String> change(JsonNode change) {
         String path = change.path("path").asText();
         JsonNode current = change.path("current");
         JsonNode value = change.path("value");
         if (change.path("delete").asBoolean()) {
-            return "- " + path + (current.isMissingNode() ? "" : "  " + JsonValues.shown(current));
+            return List.of("- " + path + (current.isMissingNode() ? "" : "  " + JsonValues.shown(current)));
         }
         if (value.isMissingNode()) {
-            return "~ " + path; // A closed review no longer has its values.
+            return List.of("~ " + path); // A closed review no longer has its values.
         }
         if (current.isMissingNode()) {
-            return (change.has("current_omitted") ? "~ " + path + "  (not shown) -> " : "+ " + path + "  ")
-                    + JsonValues.shown(value);
+            return List.of((change.has("current_omitted") ? "~ " + path + "  (not shown) -> " : "+ " + path + "  ")
+                    + JsonValues.shown(value));
         }
         List<String> oldSecrets = secrets(current);
         List<String> newSecrets = secrets(value);
+        String note = !oldSecrets.isEmpty() && !oldSecrets.equals(newSecrets) ? "  the secret changes" : "";
         // If the change seals a value, the old value is probably the plain text of the secret.
-        String before = newSecrets.size() > oldSecrets.size() ? "(hidden)" : JsonValues.shown(current);
-        boolean changesSecret = !oldSecrets.isEmpty() && !oldSecrets.equals(newSecrets);
-        return "~ " + path + "  " + before + " -> " + JsonValues.shown(value)
-                + (changesSecret ? "  the secret changes" : "");
+        return newSecrets.size() > oldSecrets.size()
+                ? List.of("~ " + path + "  (hidden) -> " + JsonValues.shown(value) + note)
+                : new ChangedValue(current, value).lines(path, "", note);
     }
 
     private static String schemaChange(JsonNode edit) {

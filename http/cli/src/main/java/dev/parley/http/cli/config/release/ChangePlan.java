@@ -115,7 +115,7 @@ public record ChangePlan(JsonNode json, PlanEffect effect) {
     /** @param steps what the command does in addition to the release */
     public String text(List<String> steps) {
         List<String> lines = new ArrayList<>();
-        entries().map(ChangePlan::line).forEach(lines::add);
+        entries().map(ChangePlan::lines).forEach(lines::addAll);
         lines.addAll(effect.lines());
         lines.addAll(remainingLines());
         rollouts().forEach(rollout -> lines.add("* " + rollout.step()));
@@ -124,9 +124,9 @@ public record ChangePlan(JsonNode json, PlanEffect effect) {
         return String.join("\n", lines);
     }
 
-    private static String line(JsonNode entry) {
+    private static List<String> lines(JsonNode entry) {
         var values = new ValuePair(entry.path("path").asText(), entry, "from", "to");
-        return values.line(
+        return values.lines(
                 entry.has("inherited_from")
                         ? " (from " + entry.path("inherited_from").asText() + ")"
                         : "");

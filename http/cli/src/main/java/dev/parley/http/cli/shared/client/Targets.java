@@ -102,7 +102,7 @@ public record Targets(JsonNode json) {
     }
 
     /** A line for each target with its state, beginning with those that need attention. */
-    public List<String> lines() {
+    public List<String> lines(boolean hasEnded) {
         if (isOnlyUnprotectedPaths()) {
             return List.of();
         }
@@ -111,7 +111,7 @@ public record Targets(JsonNode json) {
                 .sorted(Comparator.comparingInt(
                         target -> STATES_BY_URGENCY.indexOf(target.path("state").asText())))
                 .limit(LINES_SHOWN_MAX)
-                .map(Targets::line)
+                .map(target -> line(target, hasEnded))
                 .collect(Collectors.toCollection(ArrayList::new));
         int more = json.path("items").size() - lines.size();
         if (more > 0) {
@@ -124,7 +124,8 @@ public record Targets(JsonNode json) {
         return lines;
     }
 
-    private static String line(JsonNode target) {
+    private static String line(JsonNode target, boolean hasEnded) {
+        String state = target.path("state").asText();
         int instances = target.path("instances").asInt();
         String acceptedBy = target.path("accepted_by").asText();
         String cover =
@@ -136,7 +137,7 @@ public record Targets(JsonNode json) {
                     case "first-values" -> ", the first values of its service";
                     default -> "";
                 };
-        return "target " + name(target) + "  " + target.path("state").asText()
+        return "target " + name(target) + "  " + (hasEnded && state.equals("pending") ? "not confirmed" : state)
                 + (instances == 0 ? "" : ", " + instances + (instances == 1 ? " instance" : " instances"))
                 + (target.path("protected").asBoolean() ? ", protected" : "") + cover;
     }

@@ -39,7 +39,16 @@ final class TargetsTest {
         assertEndsWith("run: parley config rollout show 7", targets.startWarning("7"));
         assertEquals(
                 List.of("20 targets not shown; --json lists them", "3 targets that you may not read, 3 untried"),
-                targets.lines().subList(50, 52));
+                targets.lines(false).subList(50, 52));
+    }
+
+    @Test
+    void noTargetIsPendingAfterTheEnd() {
+        Targets targets = untried(1, 0);
+        ((ObjectNode) targets.json().at("/items/0")).put("state", "pending");
+
+        assertEquals(List.of("target s0/prod  pending, protected"), targets.lines(false));
+        assertEquals(List.of("target s0/prod  not confirmed, protected"), targets.lines(true));
     }
 
     @Test
