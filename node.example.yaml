@@ -250,7 +250,8 @@
 
 #zookeeper:
   # The connect string of an external ZooKeeper ensemble: host:port,host:port/path. Cannot be combined with the
-  # zookeeper.embedded settings. By default, the node runs an embedded ZooKeeper server.
+  # zookeeper.embedded settings, except for the election timeout. By default, the node runs an embedded
+  # ZooKeeper server.
   # Text, PARLEY_ZOOKEEPER_CONNECT
   #connect:
 

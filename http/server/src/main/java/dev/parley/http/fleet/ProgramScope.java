@@ -1,5 +1,6 @@
 package dev.parley.http.fleet;
 
+import dev.parley.http.appconfig.PropertyNames;
 import dev.parley.store.config.Spellings;
 import java.util.Collection;
 import java.util.List;
@@ -16,7 +17,7 @@ public record ProgramScope(List<String> overrides, String uses) {
     /** How much of a change a program gets. */
     public enum Reach {
         NONE,
-        /** The program can fail because of the change, but its health does not vouch for the overridden part. */
+        /** The program can fail because of the change, but its health does not vouch for all of the change. */
         PARTIAL,
         FULL
     }
@@ -38,7 +39,19 @@ public record ProgramScope(List<String> overrides, String uses) {
         if (overrides.containsAll(variables)) {
             return Reach.NONE;
         }
-        return variables.stream().anyMatch(this::isOverridden) ? Reach.PARTIAL : Reach.FULL;
+        boolean isCertain = uses.isEmpty() || changedNames.stream().anyMatch(this::isCertainlyUsed);
+        return isCertain && variables.stream().noneMatch(this::isOverridden) ? Reach.FULL : Reach.PARTIAL;
+    }
+
+    /** Only whole levels count here: a program that reads {@code db} does not vouch for {@code dbcache.size}. */
+    private boolean isCertainlyUsed(String name) {
+        String changed = levels(name);
+        String used = levels(uses);
+        return changed.startsWith(used) || used.startsWith(changed);
+    }
+
+    private static String levels(String name) {
+        return Spellings.relaxed(PropertyNames.withoutIndex(name)).replace('[', '.') + ".";
     }
 
     /** A list is one changed name, but each of its elements is a variable. */

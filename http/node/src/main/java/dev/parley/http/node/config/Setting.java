@@ -293,8 +293,8 @@ public enum Setting {
             SettingType.TEXT,
             "",
             "The connect string of an external ZooKeeper ensemble: host:port,host:port/path. Cannot be"
-                    + " combined with the zookeeper.embedded settings. By default, the node runs an embedded"
-                    + " ZooKeeper server."),
+                    + " combined with the zookeeper.embedded settings, except for the election timeout. By"
+                    + " default, the node runs an embedded ZooKeeper server."),
     ZOOKEEPER_SESSION_TIMEOUT(
             "zookeeper.session-timeout",
             SettingType.DURATION,
