@@ -38,8 +38,8 @@ type Binding[T any] struct {
 // Bind reads the configuration of an application with its secrets, and follows its changes. It reports on each change,
 // so that the roll-out of a value that the program rejects stops at the first instances.
 //
-// Bind fails with [ErrRejected] if the program rejects the first value and no cache can replace it. ctx limits only
-// the start, and the binding lasts until it or the client is closed.
+// Bind fails with [ErrRejected] if the program rejects the stable value and no cache can replace it. ctx limits
+// only the start, and the binding lasts until it or the client is closed.
 //
 // # Types
 //

@@ -137,6 +137,21 @@ func TestRejectedFirstValueIsReportedAndReturned(t *testing.T) {
 	contains(t, &node.polls, "leaving v1")
 }
 
+func TestRolloutThatIsRejectedAtTheStartLeavesTheStableValue(t *testing.T) {
+	t.Parallel()
+	node := newConfigNode("")
+	node.rollOut("v2", `{"db.pool":5000}`)
+	binding, _ := bind(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Header.Get("Parley-Verdict") == rejected {
+			node.release("v1", `{"db.pool":20}`, "")
+		}
+		node.ServeHTTP(w, r)
+	}), orders())
+	equal(t, binding.Get().DB.Pool, 20)
+	contains(t, &node.polls, "rejected v2")
+	contains(t, &node.polls, "healthy v1")
+}
+
 func TestLateFailureRevertsEvenDuringAnOutage(t *testing.T) {
 	t.Parallel()
 	node, app := newConfigNode(`{"db.pool":20}`), orders()

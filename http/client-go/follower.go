@@ -50,20 +50,36 @@ func (f *follower[T]) start(ctx context.Context, timeout time.Duration) error {
 	if f.stable = cached; cached != nil {
 		timeout = min(timeout, cacheAfter)
 	}
-	pollCtx, cancel := context.WithTimeout(ctx, timeout)
-	defer cancel()
-	v, err := f.poller.deliver(pollCtx, f.nextReport())
-	if err == nil {
-		err = f.receive(ctx, v)
-	} else if !errors.Is(err, ErrUnavailable) {
+	err = f.receiveFirst(ctx, timeout)
+	if !errors.Is(err, ErrRejected) && !errors.Is(err, ErrUnavailable) {
 		f.noteAccess(err)
-		return err
-	}
-	if err != nil && f.revert(ctx) {
+	} else if f.revert(ctx) {
 		f.log.Warn("parley: starting with the cached configuration", "error", err)
 		return nil
 	}
 	return err
+}
+
+// receiveFirst polls until the program accepts a version, or the cluster has no other version to offer. When the
+// program rejects the values of a roll-out, the node responds to that report with the values without the roll-out.
+func (f *follower[T]) receiveFirst(ctx context.Context, timeout time.Duration) (rejection error) {
+	pollCtx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	for {
+		v, err := f.poller.deliver(pollCtx, f.nextReport())
+		if errors.Is(err, ErrUnavailable) {
+			return cmp.Or(rejection, err)
+		} else if err != nil {
+			return err
+		}
+		err = f.receive(ctx, v)
+		if f.newest != v {
+			return rejection
+		}
+		if rejection = err; rejection == nil || v.stable {
+			return rejection
+		}
+	}
 }
 
 // follow polls until ctx ends. Each poll is a single attempt, so that a retry has a fresh verdict.
