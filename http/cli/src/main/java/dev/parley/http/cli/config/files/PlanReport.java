@@ -55,7 +55,9 @@ public final class PlanReport {
         return switch (item.kind()) {
             case ADD -> List.of("+ " + path + to);
             case CHANGE ->
-                new ChangedValue(item.from().orElseThrow(), item.to().orElseThrow().value())
+                new ChangedValue(
+                                item.from().orElseThrow(),
+                                item.to().orElseThrow().value())
                         .lines(shown(item.path()), "", PlanSecrets.changesSecret(item) ? "  the secret changes" : "");
             case DELETE -> List.of("- " + path + from);
             case KEEP -> List.of("? " + path + from + "  " + whyKept(item));
