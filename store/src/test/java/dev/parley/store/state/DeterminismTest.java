@@ -31,6 +31,7 @@ final class DeterminismTest {
 
     @Test
     void theSameLogGivesTheSameStateAndTheSameAnswersEverywhere() {
+        long revisions = 0;
         for (int seed = 0; seed < Tier.seeds(10); seed++) {
             List<Bytes> log = log(seed);
             Replay first = new Replay(new TreeStateMap(), 0);
@@ -40,8 +41,10 @@ final class DeterminismTest {
 
             assertEquals(first.map.dump(), second.map.dump(), "seed " + seed);
             assertEquals(first.applied, second.applied, "seed " + seed);
-            assertTrue(first.map.newest() > 100, "seed " + seed + " only came to " + first.map.newest());
+            revisions += first.map.newest();
         }
+        // A single log may write little, because a random command can begin to enforce access control.
+        assertTrue(revisions > 100L * Tier.seeds(10), "the logs only made " + revisions + " revisions");
     }
 
     @Test
