@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * A singleton that runs the {@link ClockProgram} on a node of the suite's choice. It writes its ticks to the node's data directory, which the
@@ -51,7 +52,9 @@ record ClockSingleton(String name, List<Path> files) {
 
     /** Registers or migrates the singleton as necessary, and returns whether it ran on the target in time. */
     boolean moveTo(Machine target, NodeClient through, Duration timeout) {
-        return Polling.await(() -> isPlacedOn(target, through) && tickingOn().contains(target.name()), timeout);
+        // A recent tick on the previous node would later pass for a move away from the target.
+        Set<String> onlyTarget = Set.of(target.name());
+        return Polling.await(() -> isPlacedOn(target, through) && onlyTarget.equals(Set.copyOf(tickingOn())), timeout);
     }
 
     /** If the singleton is not on the target, this also requests the next step toward that. */
