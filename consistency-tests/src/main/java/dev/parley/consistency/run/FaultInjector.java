@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -25,6 +26,7 @@ import java.util.function.Function;
 /** Lets the faults of a plan happen one after the other, each once before any of them is repeated, in an order that the seed decides. */
 final class FaultInjector {
     private static final Duration RECOVERY_MAX = Duration.ofSeconds(15);
+    private static final Duration FULL_RECOVERY_MAX = Duration.ofMinutes(2);
     private static final int INTERVAL_MILLIS = 200;
 
     private final TestContext context;
@@ -91,6 +93,7 @@ final class FaultInjector {
         int length = Math.clamp(context.plan().time().toMillis() / 12, 200, 8_000);
         List<String> next = new ArrayList<>();
         long end = System.nanoTime() + context.plan().time().toNanos();
+        boolean hasRecovered = true;
         while (!faults.isEmpty() && !pause(length / 2 + random.nextInt(length))) {
             // The clients are finishing their last operations, so nobody would observe another fault.
             if (!isPending() && System.nanoTime() - end > 0) {
@@ -101,16 +104,30 @@ final class FaultInjector {
                 Collections.shuffle(next, random);
             }
             String name = next.removeFirst();
-            Optional.ofNullable(faults.get(name)).ifPresent(fault -> inject(name, fault, random, length));
+            Fault fault = Objects.requireNonNull(faults.get(name));
+            inject(name, fault, random, length);
+            // Many faults need a leader or a running node. If the cluster was still recovering from the previous
+            // fault, this one gets a second attempt, because a run in which it never takes effect has no verdict.
+            boolean wasTooEarly = !hasRecovered && pending.contains(name) && effects.getOrDefault(name, 0) == 0;
+            if (wasTooEarly && awaitRecovery(FULL_RECOVERY_MAX)) {
+                inject(name, fault, random, length);
+            }
+            pending.remove(name);
             // Three times of four the cluster may recover before the next fault. Without that, a short run would see
             // little but refusals.
-            long until = System.nanoTime() + (random.nextInt(4) == 0 ? 0 : RECOVERY_MAX.toNanos());
-            while (System.nanoTime() - until < 0 && !context.areReady()) {
-                if (pause(INTERVAL_MILLIS)) {
-                    return;
-                }
+            hasRecovered = random.nextInt(4) != 0 && awaitRecovery(RECOVERY_MAX);
+        }
+    }
+
+    /** Returns whether all nodes became ready before the timeout and before the end of the run. */
+    private boolean awaitRecovery(Duration timeout) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (!context.areReady()) {
+            if (pause(INTERVAL_MILLIS) || System.nanoTime() - deadline >= 0) {
+                return false;
             }
         }
+        return true;
     }
 
     private void inject(String name, Fault fault, Random random, int length) {
@@ -138,7 +155,6 @@ final class FaultInjector {
         });
         attempt(name, () -> fault.end(context.cluster()));
         note(name, "end", Json.NULL);
-        pending.remove(name);
     }
 
     private void awaitMajority(String name, Fault fault) {

@@ -33,6 +33,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 
 /** A store in memory behind several ports, with as much of the HTTP contract as the workloads use. It can be told to break its promises. */
@@ -88,6 +89,7 @@ public final class StubStore implements AutoCloseable {
     });
     private final Set<String> applied = new HashSet<>();
     private final AtomicLong asked = new AtomicLong();
+    private volatile BooleanSupplier readiness = () -> true;
     private long revision;
     private long writes;
 
@@ -115,6 +117,10 @@ public final class StubStore implements AutoCloseable {
                 .toList();
     }
 
+    void reportReadyWhen(BooleanSupplier condition) {
+        readiness = condition;
+    }
+
     /** @param put key, equals sign and value */
     public synchronized boolean tookEffect(String put) {
         return applied.contains(put);
@@ -124,7 +130,9 @@ public final class StubStore implements AutoCloseable {
         String path = exchange.getRequestURI().getRawPath();
         String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
         try {
-            if (path.equals("/readyz") || path.equals("/livez")) {
+            if (path.equals("/readyz") && !readiness.getAsBoolean()) {
+                answer(exchange, 503, "{}");
+            } else if (path.equals("/readyz") || path.equals("/livez")) {
                 answer(exchange, 200, "{}");
             } else if (path.equals("/v1/txn")) {
                 transaction(exchange, (Json.Obj) JsonParser.parse(body));
