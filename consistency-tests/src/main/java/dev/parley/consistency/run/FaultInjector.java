@@ -38,6 +38,8 @@ final class FaultInjector {
     private final Thread thread = Thread.ofPlatform().daemon().name("faults").unstarted(this::inject);
     private final List<Json> stallMillis = new ArrayList<>();
     private Verdict availability = Verdict.valid();
+    private long endNanos;
+    private volatile boolean activeFaultNeedsClients;
 
     FaultInjector(TestContext context, Function<String, Optional<Fault>> known) {
         this.context = context;
@@ -51,6 +53,8 @@ final class FaultInjector {
 
     void start() {
         faults.values().forEach(fault -> fault.attach(context.recorder()));
+        // The clients start later, so their time cannot be over before this moment.
+        endNanos = System.nanoTime() + context.plan().time().toNanos();
         thread.start();
     }
 
@@ -62,9 +66,9 @@ final class FaultInjector {
         context.recorder().note("healed", Json.NULL, Map.of());
     }
 
-    /** Whether some fault has not happened yet, because the ones before it took long. Any thread may ask. */
-    boolean isPending() {
-        return !pending.isEmpty();
+    /** Whether some fault has not happened yet, or cannot finish without the clients. Any thread may ask. */
+    boolean needsClients() {
+        return !pending.isEmpty() || activeFaultNeedsClients;
     }
 
     /** Returns how often each fault was seen to take effect; unknown when one never was. */
@@ -92,19 +96,21 @@ final class FaultInjector {
         Random random = new Random(context.plan().seed());
         int length = Math.clamp(context.plan().time().toMillis() / 12, 200, 8_000);
         List<String> next = new ArrayList<>();
-        long end = System.nanoTime() + context.plan().time().toNanos();
         boolean hasRecovered = true;
         while (!faults.isEmpty() && !pause(length / 2 + random.nextInt(length))) {
-            // The clients are finishing their last operations, so nobody would observe another fault.
-            if (!isPending() && System.nanoTime() - end > 0) {
-                return;
-            }
             if (next.isEmpty()) {
                 next.addAll(faults.keySet());
                 Collections.shuffle(next, random);
             }
             String name = next.removeFirst();
             Fault fault = Objects.requireNonNull(faults.get(name));
+            // This is set before the time is checked, so that the clients cannot stop between the check and the fault.
+            activeFaultNeedsClients = fault.needsClients();
+            // The clients are finishing their last operations, so nobody would observe another fault.
+            if (pending.isEmpty() && System.nanoTime() - endNanos > 0) {
+                activeFaultNeedsClients = false;
+                return;
+            }
             inject(name, fault, random, length);
             // Many faults need a leader or a running node. If the cluster was still recovering from the previous
             // fault, this one gets a second attempt, because a run in which it never takes effect has no verdict.
@@ -113,6 +119,7 @@ final class FaultInjector {
                 inject(name, fault, random, length);
             }
             pending.remove(name);
+            activeFaultNeedsClients = false;
             // Three times of four the cluster may recover before the next fault. Without that, a short run would see
             // little but refusals.
             hasRecovered = random.nextInt(4) != 0 && awaitRecovery(RECOVERY_MAX);

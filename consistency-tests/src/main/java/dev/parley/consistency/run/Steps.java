@@ -21,7 +21,7 @@ public interface Steps {
             context.prepare();
             FaultInjector injector = new FaultInjector(context, faults);
             injector.start();
-            context.clients().work(injector::isPending);
+            context.clients().work(injector::needsClients);
             injector.stop();
             context.readEveryNode(injector.evidence().and(injector.availability()));
         };

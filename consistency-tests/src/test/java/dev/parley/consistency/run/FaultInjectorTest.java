@@ -8,12 +8,15 @@ import dev.parley.consistency.checker.Verdict;
 import dev.parley.consistency.cluster.Ability;
 import dev.parley.consistency.cluster.Cluster;
 import dev.parley.consistency.cluster.ClusterException;
+import dev.parley.consistency.cluster.Polling;
 import dev.parley.consistency.fault.Fault;
+import dev.parley.consistency.fault.FaultJournal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
 class FaultInjectorTest {
@@ -43,6 +46,18 @@ class FaultInjectorTest {
         assertEquals(3, restart.attempts);
     }
 
+    @Test
+    void theClientsKeepWorkingForARepeatedFaultThatWaitsForThem() throws InterruptedException {
+        try (var store = new StubStore(1, StubStore.Bug.NONE)) {
+            var plan = new Plan("set", List.of("a"), Duration.ofSeconds(3), 1, 100, SEED, Duration.ofSeconds(30));
+            var fault = new OutlastingFault(plan.time());
+
+            StubRuns.runSteps(store.urls(), plan, Steps.underFaults(name -> Optional.of(fault)));
+
+            assertEquals(fault.begun, fault.finished);
+        }
+    }
+
     private static Verdict runTwice(SlowRestart restart) throws InterruptedException {
         try (var store = new StubStore(1, StubStore.Bug.NONE)) {
             store.reportReadyWhen(restart::probe);
@@ -50,6 +65,53 @@ class FaultInjectorTest {
             return StubRuns.runSteps(store.urls(), plan, Steps.underFaults(name -> Optional.of(restart)))
                     .verdict();
         }
+    }
+
+    /** When this fault is repeated, it waits until the run's time is over, and then for more operations of the clients. */
+    private static final class OutlastingFault implements Fault {
+        private final Duration runTime;
+        private FaultJournal journal;
+        private int begun;
+        private int finished;
+
+        OutlastingFault(Duration runTime) {
+            this.runTime = runTime;
+        }
+
+        @Override
+        public Ability needs() {
+            return Ability.PROCESS;
+        }
+
+        @Override
+        public void attach(FaultJournal journal) {
+            this.journal = journal;
+        }
+
+        @Override
+        public boolean needsClients() {
+            return true;
+        }
+
+        @Override
+        public String begin(Cluster cluster, Random random) {
+            if (++begun > 1) {
+                LockSupport.parkNanos(runTime.toNanos());
+            }
+            int target = journal.history().events().size() + 10;
+            Polling.require(
+                    () -> journal.history().events().size() >= target, Duration.ofSeconds(30), "the clients stopped");
+            finished++;
+            return "all nodes";
+        }
+
+        @Override
+        public String evidence(Cluster cluster) {
+            return "the clients made progress";
+        }
+
+        @Override
+        public void end(Cluster cluster) {}
     }
 
     /** The first restart takes so long that the node becomes ready only some probes after the next attempt. */
