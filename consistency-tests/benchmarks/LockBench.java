@@ -129,7 +129,7 @@ final class LockBench {
         /** @return head and body */
         String send(String method, String path, String body) throws IOException {
             socket.getOutputStream()
-                    .write((method + " " + path + " HTTP/1.1\r\nHost: bench\r\nContent-Length: " + body.length() + "\r\n\r\n"
+                    .write((method + " " + path + " HTTP/1.1\r\nHost: localhost\r\nContent-Length: " + body.length() + "\r\n\r\n"
                                     + body)
                             .getBytes(StandardCharsets.US_ASCII));
             StringBuilder answer = new StringBuilder();
