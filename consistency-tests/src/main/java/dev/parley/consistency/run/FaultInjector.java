@@ -53,7 +53,7 @@ final class FaultInjector {
 
     void start() {
         faults.values().forEach(fault -> fault.attach(context.recorder()));
-        // The clients start later, so their time cannot be over before this moment.
+        // The clients start after this call, so their deadline is never earlier than this one.
         endNanos = System.nanoTime() + context.plan().time().toNanos();
         thread.start();
     }
@@ -104,9 +104,9 @@ final class FaultInjector {
             }
             String name = next.removeFirst();
             Fault fault = Objects.requireNonNull(faults.get(name));
-            // This is set before the time is checked, so that the clients cannot stop between the check and the fault.
+            // The flag is set first, so that the clients cannot stop between the deadline check and the fault.
             activeFaultNeedsClients = fault.needsClients();
-            // The clients are finishing their last operations, so nobody would observe another fault.
+            // After the deadline the clients may have stopped, so nobody would observe another fault.
             if (pending.isEmpty() && System.nanoTime() - endNanos > 0) {
                 activeFaultNeedsClients = false;
                 return;

@@ -1,6 +1,7 @@
 package dev.parley.consistency.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.consistency.checker.Finding;
 import dev.parley.consistency.checker.Validity;
@@ -11,6 +12,7 @@ import dev.parley.consistency.cluster.ClusterException;
 import dev.parley.consistency.cluster.Polling;
 import dev.parley.consistency.fault.Fault;
 import dev.parley.consistency.fault.FaultJournal;
+import dev.parley.consistency.fault.Faults;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -56,6 +58,12 @@ class FaultInjectorTest {
 
             assertEquals(fault.begun, fault.finished);
         }
+    }
+
+    @Test
+    void bothDisastersKeepTheClientsWorking() {
+        assertTrue(Faults.named("old-copy").orElseThrow().needsClients());
+        assertTrue(Faults.named("lost-majority").orElseThrow().needsClients());
     }
 
     private static Verdict runTwice(SlowRestart restart) throws InterruptedException {
@@ -114,7 +122,7 @@ class FaultInjectorTest {
         public void end(Cluster cluster) {}
     }
 
-    /** The first restart takes so long that the node becomes ready only some probes after the next attempt. */
+    /** Simulates a slow restart: the node stays unready until the third readiness probe after the second attempt. */
     private static final class SlowRestart implements Fault {
         private final boolean isRepeatable;
         private final AtomicInteger probesUntilReady = new AtomicInteger(3);
