@@ -29,46 +29,46 @@
     <!-- Runs the build's own Java programs. The plugin finds this name in the toolchain, unless the profile java-of-maven replaces it. -->
     <build.java>java</build.java>
 
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <axe.version>4.6.3</axe.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <curator.version>5.9.0</curator.version>
     <error-prone.version>2.50.0</error-prone.version>
     <eclipse-collections.version>10.4.0</eclipse-collections.version>
-    <guava.version>33.4.8-jre</guava.version>
+    <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson.version>2.22.4</jackson.version>
-    <javalin.version>7.2.3</javalin.version>
-    <jimfs.version>1.3.1</jimfs.version>
+    <jackson.version>2.23.1</jackson.version>
+    <javalin.version>7.3.0</javalin.version>
+    <jimfs.version>1.3.2</jimfs.version>
     <!-- The newest patch of the minor version that Javalin uses. -->
-    <jetty.version>12.1.15</jetty.version>
-    <micrometer.version>1.16.9</micrometer.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <jetty.version>12.1.16</jetty.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
-    <kotlin.version>2.4.10</kotlin.version>
-    <kubernetes-client.version>7.9.0</kubernetes-client.version>
+    <kotlin.version>2.5.0</kotlin.version>
+    <kubernetes-client.version>8.0.0</kubernetes-client.version>
     <logback.version>1.6.10</logback.version>
     <lz4.version>1.16.0</lz4.version>
     <mapdb.version>3.1.0</mapdb.version>
-    <metrics.version>4.2.38</metrics.version>
+    <metrics.version>4.2.40</metrics.version>
     <netty.version>4.1.142.Final</netty.version>
-    <nimbus.version>10.10</nimbus.version>
+    <nimbus.version>10.11.1</nimbus.version>
     <nullaway.version>0.14.4</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
     <playwright.version>1.64.0</playwright.version>
-    <protobuf.version>4.36.2</protobuf.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <!-- 2.5, which Jackson brings, damages a surrogate pair at the end of its buffer. -->
     <snakeyaml.version>2.7</snakeyaml.version>
-    <snappy.version>1.1.10.10</snappy.version>
+    <snappy.version>1.1.10.12</snappy.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <tomlj.version>2.2.0</tomlj.version>
     <!-- ConsoleFile names this version, too. -->
     <yaml-js.version>2.3.1</yaml-js.version>
     <!-- 3.9.3 loses data, and 3.9.5 checks no ACL for the request deleteContainer. -->
-    <zookeeper.version>3.9.7</zookeeper.version>
+    <zookeeper.version>3.10.0</zookeeper.version>
 
     <!--
       Tests that need more than a JDK, or that take long, run in the profile "extended". Those that repeat what other tests check also need

@@ -138,6 +138,15 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <compilerArgs combine.children="append">
+            <!-- The classes that protoc generates cause these warnings, and javac cannot exempt a directory. -->
+            <arg>-Xlint:-serial,-fallthrough</arg>
+          </compilerArgs>
+        </configuration>
+      </plugin>
       <!-- Test servers and clients that the tests of other modules use too. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
