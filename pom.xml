@@ -67,7 +67,6 @@
     <tomlj.version>2.2.0</tomlj.version>
     <!-- ConsoleFile names this version, too. -->
     <yaml-js.version>2.3.1</yaml-js.version>
-    <!-- 3.9.3 loses data, and 3.9.5 checks no ACL for the request deleteContainer. -->
     <zookeeper.version>3.10.0</zookeeper.version>
 
     <!--
@@ -130,7 +129,7 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- ZooKeeper uses Netty for TLS, and asks for a version with published advisories. -->
+      <!-- ZooKeeper is built for Netty 4.1. -->
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
@@ -239,10 +238,10 @@
             <groupId>ch.qos.logback</groupId>
             <artifactId>*</artifactId>
           </exclusion>
-          <!-- Native TLS for five platforms; connections here are NIO, and Netty falls back to the JDK's TLS. -->
+          <!-- ZooKeeper needs this library only for SRV records, and it would compete with Parley's resolver of host names. -->
           <exclusion>
-            <groupId>io.netty</groupId>
-            <artifactId>netty-tcnative-boringssl-static</artifactId>
+            <groupId>dnsjava</groupId>
+            <artifactId>dnsjava</artifactId>
           </exclusion>
         </exclusions>
       </dependency>
