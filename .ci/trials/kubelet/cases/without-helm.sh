@@ -51,7 +51,8 @@ install_and_restore_manifests() {
   mkdir parley/docker restore && cp -r "$root/docker/kubernetes" parley/docker && write_kustomization "${PARLEY_TAG:-latest}" \
     && { grep ^images kustomization.yaml && echo 'resources: [../parley/docker/kubernetes/restore]'; } >restore/kustomization.yaml \
     && manual docker/README.md 'Kubernetes without Helm' && manual docker/README.md 'Store a secret' && manual docker/README.md Components \
-    && echo 'components: [parley/docker/kubernetes/backup]' >>kustomization.yaml && kubectl apply -k . \
+    && echo 'components: [parley/docker/kubernetes/backup, parley/docker/kubernetes/backups-claim]' >>kustomization.yaml \
+    && kubectl apply -k . \
     && kubectl create job backup --from cronjob/parley-backup && kubectl wait --for condition=Complete job/backup --timeout 5m \
     && manual docker/README.md 'Restore without Helm' && eventually prints '3 3 3' membership && prints hunter2 stored_secret parley-2
 }
