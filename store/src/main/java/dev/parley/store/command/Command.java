@@ -105,6 +105,7 @@ public sealed interface Command {
                     ConfigCommand.PutSchema,
                     ConfigCommand.DeleteSchema,
                     ProcessCommand.PutProcess,
+                    ProcessCommand.UpdateProcess,
                     ProcessCommand.DeleteProcess,
                     ProcessCommand.SteerProcess {}
 
@@ -133,7 +134,7 @@ public sealed interface Command {
 
     /** On behalf of the cluster itself. */
     sealed interface SystemCommand extends Command
-            permits MemberCommand, LeaderCommand, PlacementCommand, LivenessCommand, RecordHookResult {
+            permits MemberCommand, LeaderCommand, PlacementCommand, WorkerCommand, LivenessCommand, RecordHookResult {
         @Override
         default Space space() {
             return Space.NONE;

@@ -35,7 +35,7 @@ import java.util.zip.CRC32C;
  */
 public final class EntryCodec {
     /** Highest level that this program reads, and writes once the cluster agreed on it. */
-    public static final int FORMAT_LEVEL = 14;
+    public static final int FORMAT_LEVEL = 15;
 
     /**
      * The level that adds secrets, releases that are large or conditional on prefixes, the archive of configuration history, the event
@@ -69,6 +69,9 @@ public final class EntryCodec {
 
     /** The level that adds chat formats for hooks, sealed webhook URLs and client secrets, and a reserve of tokens. */
     public static final int LEVEL_OF_INTEGRATIONS = 14;
+
+    /** The level at which the workers of services are recorded, failed processes are retried, and nodes announce what they can run. */
+    public static final int LEVEL_OF_WORKERS = 15;
 
     public static final int LOWEST_LEVEL = 1;
 

@@ -3,9 +3,10 @@ package dev.parley.store.command;
 import dev.parley.store.data.Bounds;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Limits;
+import java.util.List;
 import java.util.Optional;
 
-/** About where processes run; from the leader, but for the reports. */
+/** About where processes run; from the leader, but for the reports and announcements. */
 public sealed interface PlacementCommand extends Command.SystemCommand {
     /**
      * Gives an instance to a node. Refused unless the process is as of {@code processRevision}, a place is free and the node
@@ -33,6 +34,40 @@ public sealed interface PlacementCommand extends Command.SystemCommand {
     record ForgetInstance(long epoch, String name, String node, long token) implements PlacementCommand {
         public ForgetInstance {
             Bounds.name(name);
+        }
+    }
+
+    /** Replaces a failed instance with a new one, which inherits its count of failures. */
+    record RetryInstance(String failedNode, long failedToken, PlaceInstance next) implements PlacementCommand {
+        @Override
+        public int sinceLevel() {
+            return EntryCodec.LEVEL_OF_WORKERS;
+        }
+    }
+
+    /** A retried instance has run for long enough to count as healthy again. */
+    record ConfirmRecovery(long epoch, String name, String node, long token) implements PlacementCommand {
+        public ConfirmRecovery {
+            Bounds.name(name);
+        }
+
+        @Override
+        public int sinceLevel() {
+            return EntryCodec.LEVEL_OF_WORKERS;
+        }
+    }
+
+    /** What a node can run. It holds until the node leaves the cluster. */
+    record AnnounceAbilities(String node, long memberEpoch, List<String> abilities) implements PlacementCommand {
+        public AnnounceAbilities {
+            Bounds.node(node);
+            abilities = Bounds.list("abilities", abilities, Limits.ABILITIES_MAX);
+            abilities.forEach(ability -> Bounds.text("ability", ability));
+        }
+
+        @Override
+        public int sinceLevel() {
+            return EntryCodec.LEVEL_OF_WORKERS;
         }
     }
 

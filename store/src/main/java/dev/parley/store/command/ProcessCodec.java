@@ -10,6 +10,7 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.Malformed;
+import dev.parley.store.data.RecordTail;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -24,6 +25,10 @@ final class ProcessCodec {
     private static final int FORGET_INSTANCE = 86;
     private static final int REPORT_INSTANCE = 87;
     private static final int NOTE_REDISTRIBUTION = 88;
+    private static final int UPDATE_PROCESS = 90;
+    private static final int RETRY_INSTANCE = 91;
+    private static final int CONFIRM_RECOVERY = 92;
+    private static final int ANNOUNCE_ABILITIES = 93;
 
     private static final int STORED = 80;
     private static final int DELETED = 81;
@@ -42,8 +47,9 @@ final class ProcessCodec {
 
     static void write(BinaryWriter out, ProcessCommand command) {
         switch (command) {
-            case ProcessCommand.PutProcess put ->
-                put.specification().writeTo(out.u8(PUT_PROCESS).text(put.name()));
+            case ProcessCommand.PutProcess put -> write(out.u8(PUT_PROCESS).text(put.name()), put.specification());
+            case ProcessCommand.UpdateProcess update ->
+                write(out.u8(UPDATE_PROCESS).text(update.name()), update.specification());
             case ProcessCommand.DeleteProcess delete -> out.u8(DELETE_PROCESS).text(delete.name());
             case ProcessCommand.SteerProcess steer ->
                 out.u8(STEER_PROCESS).text(steer.name()).u8(steer.wish().code()).text(steer.node());
@@ -58,14 +64,20 @@ final class ProcessCodec {
 
     static void write(BinaryWriter out, PlacementCommand command) {
         switch (command) {
-            case PlacementCommand.PlaceInstance place ->
-                out.u8(PLACE_INSTANCE)
-                        .i64(place.epoch())
-                        .text(place.name())
-                        .i64(place.processRevision())
-                        .text(place.node())
-                        .i64(place.memberEpoch())
-                        .text(place.home());
+            case PlacementCommand.PlaceInstance place -> writePlace(out.u8(PLACE_INSTANCE), place);
+            case PlacementCommand.RetryInstance retry ->
+                writePlace(out.u8(RETRY_INSTANCE).text(retry.failedNode()).i64(retry.failedToken()), retry.next());
+            case PlacementCommand.ConfirmRecovery confirm ->
+                out.u8(CONFIRM_RECOVERY)
+                        .i64(confirm.epoch())
+                        .text(confirm.name())
+                        .text(confirm.node())
+                        .i64(confirm.token());
+            case PlacementCommand.AnnounceAbilities announce ->
+                out.u8(ANNOUNCE_ABILITIES)
+                        .text(announce.node())
+                        .i64(announce.memberEpoch())
+                        .texts(announce.abilities());
             case PlacementCommand.WithdrawInstance withdraw ->
                 out.u8(WITHDRAW_INSTANCE)
                         .i64(withdraw.epoch())
@@ -87,6 +99,24 @@ final class ProcessCodec {
         }
     }
 
+    private static void write(BinaryWriter out, ProcessSpecification specification) {
+        specification.writeTo(out);
+        RecordTail.write(out, specification);
+    }
+
+    private static ProcessSpecification readSpecification(BinaryReader in) {
+        return RecordTail.read(in, ProcessSpecification.read(in));
+    }
+
+    private static void writePlace(BinaryWriter out, PlacementCommand.PlaceInstance place) {
+        out.i64(place.epoch()).text(place.name()).i64(place.processRevision());
+        out.text(place.node()).i64(place.memberEpoch()).text(place.home());
+    }
+
+    private static PlacementCommand.PlaceInstance readPlace(BinaryReader in) {
+        return new PlacementCommand.PlaceInstance(in.i64(), in.text(), in.i64(), in.text(), in.i64(), in.text());
+    }
+
     private static void write(BinaryWriter out, Report report) {
         switch (report) {
             case Report.Running(int restarts) -> out.u8(RUNNING).i32(restarts);
@@ -101,7 +131,8 @@ final class ProcessCodec {
 
     static Command readCommand(int kind, BinaryReader in) {
         return switch (kind) {
-            case PUT_PROCESS -> new ProcessCommand.PutProcess(in.text(), ProcessSpecification.read(in));
+            case PUT_PROCESS -> new ProcessCommand.PutProcess(in.text(), readSpecification(in));
+            case UPDATE_PROCESS -> new ProcessCommand.UpdateProcess(in.text(), readSpecification(in));
             case DELETE_PROCESS -> new ProcessCommand.DeleteProcess(in.text());
             case STEER_PROCESS ->
                 new ProcessCommand.SteerProcess(in.text(), ProcessCommand.SteerProcess.Wish.of(in.u8()), in.text());
@@ -113,8 +144,11 @@ final class ProcessCodec {
                 OptionalLong onlyAt = in.flag() ? OptionalLong.of(in.i64()) : OptionalLong.empty();
                 yield new ProcessCommand.PutRecord(name, id, value, contentType, onlyAt);
             }
-            case PLACE_INSTANCE ->
-                new PlacementCommand.PlaceInstance(in.i64(), in.text(), in.i64(), in.text(), in.i64(), in.text());
+            case PLACE_INSTANCE -> readPlace(in);
+            case RETRY_INSTANCE -> new PlacementCommand.RetryInstance(in.text(), in.i64(), readPlace(in));
+            case CONFIRM_RECOVERY -> new PlacementCommand.ConfirmRecovery(in.i64(), in.text(), in.text(), in.i64());
+            case ANNOUNCE_ABILITIES ->
+                new PlacementCommand.AnnounceAbilities(in.text(), in.i64(), in.list(Limits.ABILITIES_MAX, in::text));
             case WITHDRAW_INSTANCE -> new PlacementCommand.WithdrawInstance(in.i64(), in.text(), in.text(), in.i64());
             case FORGET_INSTANCE -> new PlacementCommand.ForgetInstance(in.i64(), in.text(), in.text(), in.i64());
             case REPORT_INSTANCE -> new ReportInstance(in.text(), in.text(), in.i64(), readReport(in));

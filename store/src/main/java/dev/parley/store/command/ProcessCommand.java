@@ -6,6 +6,7 @@ import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.Malformed;
+import dev.parley.store.data.RecordTail;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -21,6 +22,23 @@ public sealed interface ProcessCommand extends Command.ClientCommand {
     record PutProcess(String name, ProcessSpecification specification) implements ProcessCommand, Conditional {
         public PutProcess {
             Bounds.name(name);
+        }
+
+        @Override
+        public int sinceLevel() {
+            return RecordTail.level(specification);
+        }
+    }
+
+    /** Changes the specification of a registered process, except for its kind. The process keeps its records and its state. */
+    record UpdateProcess(String name, ProcessSpecification specification) implements ProcessCommand, Conditional {
+        public UpdateProcess {
+            Bounds.name(name);
+        }
+
+        @Override
+        public int sinceLevel() {
+            return EntryCodec.LEVEL_OF_WORKERS;
         }
     }
 

@@ -5,6 +5,7 @@ import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bounds;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Limits;
+import dev.parley.store.data.Tagged;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -21,6 +22,7 @@ import java.util.TreeMap;
  * @param handOver whether what an instance gives at its stop is given to the next
  * @param tags to find it by; in order, each once
  * @param metadata free text by name
+ * @param onLimit what follows when an instance exceeds its restart limit
  */
 public record ProcessSpecification(
         String kind,
@@ -34,9 +36,21 @@ public record ProcessSpecification(
         long startTimeoutMillis,
         long stopTimeoutMillis,
         List<String> tags,
-        Map<String, String> metadata) {
+        Map<String, String> metadata,
+        @Tagged(tag = 1, level = 15) OnLimit onLimit) {
     /** As a number of instances. */
     public static final int EVERY_NODE = 0;
+
+    public static final int DEFAULT_RESTARTS = 5;
+    public static final long DEFAULT_WITHIN_MILLIS = 10_000;
+
+    /** The order of the constants is stored. */
+    public enum OnLimit {
+        /** Retries a permanent process with the default limit, and no other. */
+        DEFAULT,
+        RETRY,
+        FAIL
+    }
 
     public ProcessSpecification {
         Bounds.text("kind", kind);
@@ -63,12 +77,78 @@ public record ProcessSpecification(
             Bounds.text("metadata", value);
         });
         metadata = java.util.Collections.unmodifiableSortedMap(sorted);
+        // Spelling out the default must not make a different specification.
+        if (onLimit == defaultOnLimit(restart, restartsMax, withinMillis)) {
+            onLimit = OnLimit.DEFAULT;
+        }
+    }
+
+    /** A specification without its {@link RecordTail}. */
+    public ProcessSpecification(
+            String kind,
+            String argumentsJson,
+            RestartPolicy restart,
+            int restartsMax,
+            long withinMillis,
+            int instances,
+            List<String> labels,
+            boolean handOver,
+            long startTimeoutMillis,
+            long stopTimeoutMillis,
+            List<String> tags,
+            Map<String, String> metadata) {
+        this(
+                kind,
+                argumentsJson,
+                restart,
+                restartsMax,
+                withinMillis,
+                instances,
+                labels,
+                handOver,
+                startTimeoutMillis,
+                stopTimeoutMillis,
+                tags,
+                metadata,
+                OnLimit.DEFAULT);
+    }
+
+    private static OnLimit defaultOnLimit(RestartPolicy restart, int restartsMax, long withinMillis) {
+        return restart == RestartPolicy.PERMANENT
+                        && restartsMax == DEFAULT_RESTARTS
+                        && withinMillis == DEFAULT_WITHIN_MILLIS
+                ? OnLimit.RETRY
+                : OnLimit.FAIL;
+    }
+
+    /** Whether the cluster tries again after an instance has exceeded its restart limit. */
+    public boolean isRetried() {
+        return (onLimit == OnLimit.DEFAULT ? defaultOnLimit(restart, restartsMax, withinMillis) : onLimit)
+                == OnLimit.RETRY;
+    }
+
+    public ProcessSpecification withTags(List<String> newTags) {
+        return new ProcessSpecification(
+                kind,
+                argumentsJson,
+                restart,
+                restartsMax,
+                withinMillis,
+                instances,
+                labels,
+                handOver,
+                startTimeoutMillis,
+                stopTimeoutMillis,
+                newTags,
+                metadata,
+                onLimit);
     }
 
     public boolean isSingleton() {
         return instances == 1;
     }
 
+    /** Omits the {@link RecordTail}, which goes at the end of the enclosing record. */
     public void writeTo(BinaryWriter out) {
         out.text(kind).longBytes(Bytes.utf8(argumentsJson)).u8(restart.code());
         out.i32(restartsMax).i64(withinMillis).i32(instances);

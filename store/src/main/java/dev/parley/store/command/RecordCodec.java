@@ -10,6 +10,8 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Limits;
+import dev.parley.store.data.RecordTail;
+import dev.parley.store.data.Tagged;
 import dev.parley.store.rollout.Census;
 import dev.parley.store.rollout.InstanceReport;
 import dev.parley.store.rollout.QueryResult;
@@ -28,7 +30,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Records as bytes that need no form of their own: the number in {@link StoredAs}, then the components in their order. What
+ * Records as bytes that need no form of their own: the number in {@link StoredAs}, then the components in their order, of
+ * which the {@link Tagged} ones form a {@link RecordTail}. What
  * is written thousands of times a second has code of its own, because this looks up everything anew.
  */
 final class RecordCodec {
@@ -109,12 +112,16 @@ final class RecordCodec {
         }
         out.u8(shape.kind());
         for (RecordComponent component : shape.components()) {
+            if (component.isAnnotationPresent(Tagged.class)) {
+                continue;
+            }
             try {
                 write(out, component.getAccessor().invoke(written));
             } catch (ReflectiveOperationException impossible) {
                 throw new IllegalStateException(impossible);
             }
         }
+        RecordTail.write(out, written);
     }
 
     private static void write(BinaryWriter out, Object value) {
@@ -161,6 +168,10 @@ final class RecordCodec {
         }
         Object[] values = new Object[shape.components().length];
         for (int i = 0; i < values.length; i++) {
+            if (shape.components()[i].isAnnotationPresent(Tagged.class)) {
+                values[i] = RecordTail.absent(shape.components()[i]);
+                continue;
+            }
             Function<BinaryReader, Object> reader = READERS.get(shape.components()[i].getType());
             if (reader == null) {
                 throw new IllegalStateException("no encoding is defined for " + shape.components()[i]);
@@ -168,7 +179,7 @@ final class RecordCodec {
             values[i] = reader.apply(in);
         }
         try {
-            return shape.constructor().newInstance(values);
+            return RecordTail.read(in, (Record) shape.constructor().newInstance(values));
         } catch (InvocationTargetException refused) {
             if (refused.getCause() instanceof IllegalArgumentException outOfBounds) {
                 throw outOfBounds;

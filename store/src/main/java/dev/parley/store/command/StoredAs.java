@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 /**
  * The number of a command or an outcome where it is stored: in the log, or as a remembered answer. {@link RecordCodec} makes
  * bytes of a record that has one. Both the number and the record's components are part of the format: never use a number
- * again, and never change what is released.
+ * again, and extend a released record only with {@link dev.parley.store.data.Tagged} components.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)

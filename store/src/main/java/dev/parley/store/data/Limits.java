@@ -173,6 +173,13 @@ public final class Limits {
     public static final int METADATA_MAX = 64;
     public static final int HANDED_OVER_BYTES_MAX = 256 << 10;
     public static final int RECORDS_PER_PROCESS_MAX = 1_000;
+
+    /** Replaced workers of one process that are still being asked to stop. */
+    public static final int REPLACED_WORKERS_MAX = 16;
+
+    /** The kinds, commands and callback hosts of one node together. */
+    public static final int ABILITIES_MAX = 100_000;
+
     public static final int RECORD_ID_BYTES_MAX = 512;
 
     /** How far a batch's own clock may lead the leader's last tick. */

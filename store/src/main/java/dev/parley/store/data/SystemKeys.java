@@ -147,6 +147,8 @@ public final class SystemKeys {
     public static final Bytes PROCESS_COUNT = Bytes.utf8("processes");
     public static final Bytes LAST_NODE = Bytes.utf8("last-node/");
     public static final Bytes CAUSES = Bytes.utf8("cause/");
+    public static final Bytes WORKERS = Bytes.utf8("worker/");
+    public static final Bytes WORKERS_BY_LEASE = Bytes.utf8("worker-lease/");
     public static final Bytes SCHEMA_REVISION = Bytes.utf8("schemas");
     public static final Bytes QUOTAS = Bytes.utf8("quotas");
 
@@ -386,6 +388,24 @@ public final class SystemKeys {
 
     public static Bytes handedOver(String process) {
         return named(HANDED_OVER, process);
+    }
+
+    /** The prefix of the workers of one process. */
+    public static Bytes workers(String process) {
+        return named(WORKERS, process + "/");
+    }
+
+    public static Bytes worker(String process, long token) {
+        return named(workers(process), Long.toString(token));
+    }
+
+    /** The prefix of the cells that name the workers of one lease. */
+    public static Bytes workersOfLease(long lease) {
+        return named(WORKERS_BY_LEASE, lease + "/");
+    }
+
+    public static Bytes workerOfLease(long lease, long token) {
+        return named(workersOfLease(lease), Long.toString(token));
     }
 
     public static Bytes lastNode(String process) {

@@ -1,5 +1,6 @@
 package dev.parley.store.state;
 
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.LivenessCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.PlacementCommand;
@@ -33,7 +34,12 @@ final class PlacementHandler {
     static Outcome decide(BatchContext run, PlacementCommand command) {
         return switch (command) {
             case PlacementCommand.PlaceInstance place ->
-                Leadership.refusal(run.map(), place.epoch()).orElseGet(() -> place(run, place));
+                Leadership.refusal(run.map(), place.epoch()).orElseGet(() -> place(run, place, Optional.empty()));
+            case PlacementCommand.RetryInstance retry ->
+                Leadership.refusal(run.map(), retry.next().epoch()).orElseGet(() -> retry(run, retry));
+            case PlacementCommand.ConfirmRecovery confirm ->
+                Leadership.refusal(run.map(), confirm.epoch()).orElseGet(() -> confirmRecovery(run, confirm));
+            case PlacementCommand.AnnounceAbilities announce -> announce(run, announce);
             case PlacementCommand.WithdrawInstance withdraw ->
                 Leadership.refusal(run.map(), withdraw.epoch()).orElseGet(() -> withdraw(run, withdraw));
             case PlacementCommand.ForgetInstance forget ->
@@ -44,7 +50,8 @@ final class PlacementHandler {
         };
     }
 
-    private static Outcome place(BatchContext run, PlacementCommand.PlaceInstance place) {
+    /** @param failed the instance that the new one replaces */
+    private static Outcome place(BatchContext run, PlacementCommand.PlaceInstance place, Optional<Placement> failed) {
         Optional<Process> process = Processes.find(run.map(), place.name())
                 .filter(found -> found.revision() == place.processRevision() && found.run());
         if (process.isEmpty()) {
@@ -57,13 +64,14 @@ final class PlacementHandler {
         if (liveMember.isEmpty()) {
             return new Outcome.Superseded("node " + place.node() + " is not there, or may not run it");
         }
-        List<Placement> placements = Processes.placements(run.map(), place.name());
+        List<Placement> placements = new ArrayList<>(Processes.placements(run.map(), place.name()));
+        failed.ifPresent(placements::remove);
         int instances = process.get().specification().instances();
         boolean full = instances != ProcessSpecification.EVERY_NODE && placements.size() >= instances;
         if (full || placements.stream().anyMatch(placement -> placement.node().equals(place.node()))) {
             return new Outcome.Superseded("process " + place.name() + " has its places");
         }
-        List<Change> changes = new ArrayList<>();
+        failed.ifPresent(replaced -> remove(run, replaced));
         long token = run.nextRevision();
         var placement = new Placement(
                 place.name(),
@@ -75,10 +83,37 @@ final class PlacementHandler {
                 false,
                 0,
                 0,
-                "",
-                token);
-        ProcessHandler.write(run, placement, changes);
-        run.commit("", changes);
+                failed.map(Placement::lastFailure).orElse(""),
+                token,
+                0,
+                failed.map(Placement::failures).orElse(0));
+        return commit(run, placement);
+    }
+
+    private static Outcome retry(BatchContext run, PlacementCommand.RetryInstance retry) {
+        String name = retry.next().name();
+        Optional<Placement> failed =
+                find(run, name, retry.failedNode(), retry.failedToken()).filter(Placement::awaitsRetry);
+        return failed.isPresent()
+                ? place(run, retry.next(), failed)
+                : gone(name, retry.failedNode(), retry.failedToken());
+    }
+
+    private static Outcome confirmRecovery(BatchContext run, PlacementCommand.ConfirmRecovery confirm) {
+        Optional<Placement> placement = find(run, confirm.name(), confirm.node(), confirm.token())
+                .filter(found -> found.stage() == Stage.RUNNING && found.failures() > 0);
+        if (placement.isEmpty()) {
+            return gone(confirm.name(), confirm.node(), confirm.token());
+        }
+        commit(run, placement.get().withFailures(0));
+        addStartEvent(run, placement.get(), placement.get().restarts());
+        return ACKNOWLEDGED;
+    }
+
+    private static Outcome announce(BatchContext run, PlacementCommand.AnnounceAbilities announce) {
+        LiveMembers.find(run.map(), announce.node())
+                .filter(member -> member.memberEpoch() == announce.memberEpoch())
+                .ifPresent(member -> LiveMembers.put(run.map(), member.withAbilities(announce.abilities())));
         return ACKNOWLEDGED;
     }
 
@@ -121,6 +156,9 @@ final class PlacementHandler {
             return gone(told.name(), told.node(), told.token());
         }
         Placement placement = found.get();
+        if (hasRetries(run) && placement.stage().isOver()) {
+            return ACKNOWLEDGED; // A repeated report must not count as another failure.
+        }
         return switch (told.report()) {
             case Report.Running(int restarts) -> running(run, placement, restarts);
             case Report.Ended(int restarts, String reason) ->
@@ -142,9 +180,16 @@ final class PlacementHandler {
         if (placement.stage() == Stage.RUNNING && placement.restarts() == restarts) {
             return ACKNOWLEDGED;
         }
-        Outcome outcome =
-                commit(run, placement.reached(Stage.RUNNING, restarts, run.atMillis(), placement.lastFailure()));
-        Field token = new Field("token", Long.toString(placement.token()));
+        commit(run, placement.reached(Stage.RUNNING, restarts, run.atMillis(), placement.lastFailure()));
+        // A retry gets its event only when it has recovered, so that a crash loop does not flood the hooks.
+        if (placement.failures() == 0) {
+            addStartEvent(run, placement, restarts);
+        }
+        return ACKNOWLEDGED;
+    }
+
+    private static void addStartEvent(BatchContext run, Placement placement, int restarts) {
+        Field token = new Field("token", Long.toString(placement.fencingToken()));
         Bytes cell = SystemKeys.lastNode(placement.name());
         String before = run.map().cell(cell).map(Bytes::utf8).orElse("");
         boolean wanted = Processes.find(run.map(), placement.name()).isPresent();
@@ -160,7 +205,6 @@ final class PlacementHandler {
         } else {
             ProcessHandler.event(run, "process_started", placement.node(), placement.name(), token);
         }
-        return outcome;
     }
 
     private static boolean isSingleton(BatchContext run, Placement placement) {
@@ -169,18 +213,27 @@ final class PlacementHandler {
                 .isPresent();
     }
 
-    /** It is over, and holds its place so that it is not placed again; unless nobody wants it any more. */
+    /** It is over, and holds its place so that only a retry replaces it; unless nobody wants it any more. */
     private static Outcome end(BatchContext run, Placement over, String event, String reason) {
-        boolean wanted = Processes.find(run.map(), over.name())
-                .filter(Process::run)
-                .filter(process -> !over.withdrawn())
-                .isPresent();
-        if (wanted) {
-            commit(run, over);
-            ProcessHandler.event(run, event, over.node(), over.name(), new Field("reason", reason));
-            return ACKNOWLEDGED;
+        Optional<Process> wanted = Processes.find(run.map(), over.name())
+                .filter(process -> process.run() && !over.withdrawn())
+                .filter(process -> !hasRetries(run) || over.isOf(process));
+        if (wanted.isEmpty()) {
+            return released(run, over, Optional.empty());
         }
-        return released(run, over, Optional.empty());
+        boolean retried = hasRetries(run)
+                && over.stage() == Stage.FAILED
+                && wanted.get().specification().isRetried();
+        int failures = retried ? over.failures() + 1 : 0;
+        commit(run, over.withFailures(failures));
+        if (failures <= 1) {
+            ProcessHandler.event(run, event, over.node(), over.name(), new Field("reason", reason));
+        }
+        return ACKNOWLEDGED;
+    }
+
+    private static boolean hasRetries(BatchContext run) {
+        return run.formatLevel() >= EntryCodec.LEVEL_OF_WORKERS;
     }
 
     private static Outcome released(BatchContext run, Placement placement, Optional<Bytes> state) {
@@ -207,7 +260,7 @@ final class PlacementHandler {
         return Processes.placement(run.map(), name, node).filter(placement -> placement.token() == token);
     }
 
-    private static Outcome commit(BatchContext run, Placement placement) {
+    static Outcome commit(BatchContext run, Placement placement) {
         List<Change> changes = new ArrayList<>();
         ProcessHandler.write(run, placement, changes);
         run.commit("", changes);

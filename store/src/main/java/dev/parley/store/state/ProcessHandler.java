@@ -6,6 +6,7 @@ import dev.parley.store.command.LivenessCommand.Origin;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ProcessCommand;
 import dev.parley.store.command.ProcessCommand.SteerProcess.Wish;
+import dev.parley.store.command.ProcessSpecification;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
@@ -33,6 +34,7 @@ final class ProcessHandler {
     static Outcome decide(BatchContext run, Submission submission, ProcessCommand command, Precondition precondition) {
         return switch (command) {
             case ProcessCommand.PutProcess put -> put(run, submission, put, precondition);
+            case ProcessCommand.UpdateProcess update -> update(run, submission, update, precondition);
             case ProcessCommand.DeleteProcess delete -> delete(run, submission, delete.name(), precondition);
             case ProcessCommand.SteerProcess steer -> steer(run, submission, steer, precondition);
             case ProcessCommand.PutRecord put -> putRecord(run, submission, put);
@@ -79,6 +81,33 @@ final class ProcessHandler {
         run.commit(submission.author(), changes);
         event(run, "process_registered", "", put.name());
         return new Outcome.ProcessStored(revision, true);
+    }
+
+    private static Outcome update(
+            BatchContext run, Submission submission, ProcessCommand.UpdateProcess update, Precondition precondition) {
+        Optional<Outcome> changed = changed(run, update.name(), precondition);
+        Optional<Process> found = Processes.find(run.map(), update.name());
+        if (changed.isPresent() || found.isEmpty()) {
+            return changed.orElseGet(() -> new Outcome.ProcessUnknown(update.name()));
+        }
+        ProcessSpecification before = found.get().specification();
+        ProcessSpecification after = update.specification();
+        if (!before.kind().equals(after.kind())) {
+            return new Outcome.ProcessNameTaken(update.name());
+        }
+        if (before.equals(after)) {
+            return new Outcome.ProcessStored(found.get().revision(), false);
+        }
+        // Instances see every part of the specification except for the tags.
+        boolean restarts = !before.withTags(after.tags()).equals(after);
+        if (restarts) {
+            // Nobody may choose what runs with another user's permissions.
+            run.disown(AccessKind.PROCESS, update.name());
+            run.own(AccessKind.PROCESS, update.name());
+        }
+        List<Placement> outdated = restarts ? Processes.placements(run.map(), update.name()) : List.of();
+        apply(run, submission, found.get().withSpecification(after), outdated);
+        return new Outcome.ProcessStored(run.revision(), false);
     }
 
     /** What may still run holds its place until its node says that it does not; nothing it writes is accepted any more. */

@@ -87,6 +87,11 @@ public final class RestoreCleanup {
         List<Leases.Lease> leases = new ArrayList<>();
         Leases.visit(map, leases::add);
         leases.forEach(lease -> Leases.put(map, lease.withLeft(lease.ttl())));
+        if (isCopy) {
+            // The workers belong to the original cluster, so the copy must not ask them to stop.
+            removeCells(map, SystemKeys.WORKERS);
+            removeCells(map, SystemKeys.WORKERS_BY_LEASE);
+        }
         RevisionJump.commit(map, new RevisionGap(ClusterState.revision(map), revision), NODE, hashing -> {
             List<Change> changes = new ArrayList<>(RolloutHandler.endAll(hashing, before, revision));
             DROPPED.forEach(dropped -> removeKeys(hashing, dropped, before, revision, changes));

@@ -30,6 +30,7 @@ import dev.parley.store.command.Submission;
 import dev.parley.store.command.Submission.Fence;
 import dev.parley.store.command.Submission.Idempotency;
 import dev.parley.store.command.WithCensus;
+import dev.parley.store.command.WorkerCommand;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.RevisionRecord;
 import dev.parley.store.data.StateMap;
@@ -209,6 +210,7 @@ public final class StateMachine {
         return switch (command) {
             case MemberCommand member -> MemberHandler.decide(run, member);
             case PlacementCommand placement -> PlacementHandler.decide(run, placement);
+            case WorkerCommand worker -> WorkerHandler.decide(run, worker);
             case RecordHookResult result -> HookHandler.recordResult(run, result);
             case LivenessCommand liveness -> LivenessHandler.decide(run, liveness);
             case LeaderCommand leader ->

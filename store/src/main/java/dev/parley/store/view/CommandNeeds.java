@@ -344,6 +344,7 @@ public record CommandNeeds(MapView view, long revision, String user) {
     private static List<Need> of(ProcessCommand command) {
         return switch (command) {
             case ProcessCommand.PutProcess put -> List.of(Need.of(Verb.WRITE, AccessKind.PROCESS, put.name()));
+            case ProcessCommand.UpdateProcess update -> List.of(Need.of(Verb.WRITE, AccessKind.PROCESS, update.name()));
             case ProcessCommand.DeleteProcess delete -> List.of(Need.of(Verb.WRITE, AccessKind.PROCESS, delete.name()));
             case ProcessCommand.SteerProcess steer -> List.of(Need.of(Verb.WRITE, AccessKind.PROCESS, steer.name()));
             // The node that runs the process writes it, and proves that by the fence.

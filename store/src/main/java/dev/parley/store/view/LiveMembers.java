@@ -5,8 +5,10 @@ import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.MapView;
+import dev.parley.store.data.RecordTail;
 import dev.parley.store.data.StateMap;
 import dev.parley.store.data.SystemKeys;
+import dev.parley.store.data.Tagged;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,11 +28,34 @@ public final class LiveMembers {
      * @param labels {@code key=value}
      * @param sinceMillis agreed time, for people
      * @param memberEpoch index of the entry with which it entered; it differs each time, even for the same incarnation
+     * @param abilities what it can run; empty until it has announced that
      */
     public record LiveMember(
-            String node, UUID incarnation, String version, List<String> labels, long sinceMillis, long memberEpoch) {
+            String node,
+            UUID incarnation,
+            String version,
+            List<String> labels,
+            long sinceMillis,
+            long memberEpoch,
+            @Tagged(tag = 1, level = 15) List<String> abilities) {
         public LiveMember {
             labels = List.copyOf(labels);
+            abilities = List.copyOf(abilities);
+        }
+
+        /** A member that has just entered. */
+        public LiveMember(
+                String node,
+                UUID incarnation,
+                String version,
+                List<String> labels,
+                long sinceMillis,
+                long memberEpoch) {
+            this(node, incarnation, version, labels, sinceMillis, memberEpoch, List.of());
+        }
+
+        public LiveMember withAbilities(List<String> announced) {
+            return new LiveMember(node, incarnation, version, labels, sinceMillis, memberEpoch, announced);
         }
     }
 
@@ -54,6 +79,7 @@ public final class LiveMembers {
                 .i64(liveMember.memberEpoch())
                 .i32(liveMember.labels().size());
         liveMember.labels().forEach(out::text);
+        RecordTail.write(out, liveMember);
         map.putCell(SystemKeys.liveMember(liveMember.node()), out.toBytes());
     }
 
@@ -68,6 +94,7 @@ public final class LiveMembers {
         String version = in.text();
         long since = in.i64();
         long memberEpoch = in.i64();
-        return new LiveMember(node, incarnation, version, in.list(Limits.LABELS_MAX, in::text), since, memberEpoch);
+        List<String> labels = in.list(Limits.LABELS_MAX, in::text);
+        return RecordTail.read(in, new LiveMember(node, incarnation, version, labels, since, memberEpoch));
     }
 }

@@ -41,6 +41,12 @@ public final class Ownership {
                 .orElse(user);
     }
 
+    /** The name of the user with this identity, or an empty string if that user has been deleted. */
+    public static String userOf(MapView view, String identity, long revision) {
+        String user = identity.replaceFirst("#\\d+$", "");
+        return identity(view, user, revision).equals(identity) ? user : "";
+    }
+
     /** Whether an owner that was stored outside the agreed state is this identity, or is its name from before there were identities. */
     public static boolean isSame(String owner, String identity) {
         return identity.equals(owner) || identity.startsWith(owner + "#");

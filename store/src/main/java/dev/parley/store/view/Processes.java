@@ -11,7 +11,9 @@ import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Malformed;
 import dev.parley.store.data.MapView;
+import dev.parley.store.data.RecordTail;
 import dev.parley.store.data.SystemKeys;
+import dev.parley.store.data.Tagged;
 import dev.parley.store.data.Version.Live;
 import dev.parley.store.view.LiveMembers.LiveMember;
 import java.util.ArrayList;
@@ -55,6 +57,10 @@ public final class Processes {
         public Process steered(boolean toRun, String toTarget, String toAvoid) {
             return new Process(name, specification, toRun, toTarget, toAvoid, createRevision, revision);
         }
+
+        public Process withSpecification(ProcessSpecification changed) {
+            return new Process(name, changed, run, target, avoid, createRevision, revision);
+        }
     }
 
     /** How far an instance is. The codes are on disk and in the log. */
@@ -64,7 +70,7 @@ public final class Processes {
         RUNNING(2),
         /** It ended well and is not started again; nothing of it runs. */
         FINISHED(3),
-        /** It is given up; nothing of it runs. */
+        /** Its node has given it up; nothing of it runs. */
         FAILED(4);
 
         private final int code;
@@ -99,6 +105,8 @@ public final class Processes {
      * @param startedAtMillis agreed time of the last start, 0 before the first
      * @param lastFailure for people; empty when there was none
      * @param revision that changed this last
+     * @param workerToken the token of its newest {@linkplain Workers worker}; 0 if it has had none
+     * @param failures how often in a row it and the instances that it replaces have failed; 0 unless the cluster is retrying
      */
     public record Placement(
             String name,
@@ -111,7 +119,9 @@ public final class Processes {
             int restarts,
             long startedAtMillis,
             String lastFailure,
-            long revision) {
+            long revision,
+            @Tagged(tag = 1, level = 15) long workerToken,
+            @Tagged(tag = 2, level = 15) int failures) {
         public Placement {
             if (lastFailure.length() > FAILURE_CHARS_MAX) {
                 lastFailure = lastFailure.substring(0, FAILURE_CHARS_MAX);
@@ -130,12 +140,65 @@ public final class Processes {
                     restarts,
                     startedAtMillis,
                     lastFailure,
-                    revision);
+                    revision,
+                    workerToken,
+                    failures);
         }
 
         public Placement reached(Stage now, int restartsNow, long startedAt, String failure) {
             return new Placement(
-                    name, node, memberEpoch, token, home, now, withdrawn, restartsNow, startedAt, failure, revision);
+                    name,
+                    node,
+                    memberEpoch,
+                    token,
+                    home,
+                    now,
+                    withdrawn,
+                    restartsNow,
+                    startedAt,
+                    failure,
+                    revision,
+                    workerToken,
+                    failures);
+        }
+
+        public Placement withWorker(long newToken) {
+            return withTail(newToken, failures);
+        }
+
+        public Placement withFailures(int count) {
+            return withTail(workerToken, count);
+        }
+
+        private Placement withTail(long newToken, int count) {
+            return new Placement(
+                    name,
+                    node,
+                    memberEpoch,
+                    token,
+                    home,
+                    stage,
+                    withdrawn,
+                    restarts,
+                    startedAtMillis,
+                    lastFailure,
+                    revision,
+                    newToken,
+                    count);
+        }
+
+        /** The token that fenced writes must carry. It exceeds {@link #token} once a service has been restarted. */
+        public long fencingToken() {
+            return Math.max(token, workerToken);
+        }
+
+        public boolean awaitsRetry() {
+            return stage == Stage.FAILED && failures > 0;
+        }
+
+        /** Whether a node is still responsible for running it. */
+        public boolean isActive(MapView view) {
+            return !stage.isOver() && isNodeLive(view);
         }
 
         /** Whether it was placed for this registration of the name, not for one that was deleted. */
@@ -205,10 +268,9 @@ public final class Processes {
         Optional<Process> process = Bounds.isName(name) ? find(view, name) : Optional.empty();
         return process.isPresent()
                 && placements(view, name).stream()
-                        .anyMatch(placement -> placement.token() == token
+                        .anyMatch(placement -> placement.fencingToken() == token
                                 && placement.isOf(process.get())
-                                && !placement.stage().isOver()
-                                && placement.isNodeLive(view));
+                                && placement.isActive(view));
     }
 
     /** What the last instance handed over, as it was; empty when there is nothing, or it is damaged. */
@@ -264,15 +326,13 @@ public final class Processes {
     public static Bytes encode(Process process) {
         BinaryWriter out = new BinaryWriter(512);
         process.specification().writeTo(out);
-        return out.flag(process.run())
-                .text(process.target())
-                .text(process.avoid())
-                .toBytes();
+        out.flag(process.run()).text(process.target()).text(process.avoid());
+        return RecordTail.write(out, process.specification()).toBytes();
     }
 
     private static Process decode(String name, Live live) {
         BinaryReader in = new BinaryReader(live.value());
-        return new Process(
+        var head = new Process(
                 name,
                 ProcessSpecification.read(in),
                 in.flag(),
@@ -280,23 +340,24 @@ public final class Processes {
                 in.text(),
                 live.createRevision(),
                 live.modRevision());
+        return head.withSpecification(RecordTail.read(in, head.specification()));
     }
 
     public static Bytes encode(Placement placement) {
-        return new BinaryWriter(128)
+        BinaryWriter out = new BinaryWriter(128)
                 .i64(placement.memberEpoch())
                 .text(placement.home())
                 .u8(placement.stage().code)
                 .flag(placement.withdrawn())
                 .i32(placement.restarts())
                 .i64(placement.startedAtMillis())
-                .text(placement.lastFailure())
-                .toBytes();
+                .text(placement.lastFailure());
+        return RecordTail.write(out, placement).toBytes();
     }
 
     private static Placement decode(String name, String node, Live live) {
         BinaryReader in = new BinaryReader(live.value());
-        return new Placement(
+        var head = new Placement(
                 name,
                 node,
                 in.i64(),
@@ -307,6 +368,9 @@ public final class Processes {
                 in.i32(),
                 in.i64(),
                 in.text(),
-                live.modRevision());
+                live.modRevision(),
+                0,
+                0);
+        return RecordTail.read(in, head);
     }
 }

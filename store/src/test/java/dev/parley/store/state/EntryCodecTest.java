@@ -19,7 +19,9 @@ import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Limits;
+import dev.parley.store.data.RecordTail;
 import dev.parley.store.merkle.Sha256;
+import java.lang.reflect.RecordComponent;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -154,7 +156,7 @@ final class EntryCodecTest {
                 .sorted(Comparator.comparing(Class::getSimpleName))
                 .forEach(kind -> {
                     String name = kind.getSimpleName();
-                    RandomRecords random = new RandomRecords(new SplittableRandom(name.hashCode()));
+                    RandomRecords random = new RandomRecords(new SplittableRandom(name.hashCode())).withoutTails();
                     for (int count = 0; count < 20; count++) {
                         Command command = (Command) random.any(kind);
                         if (command.sinceLevel() == EntryCodec.LOWEST_LEVEL) {
@@ -165,6 +167,27 @@ final class EntryCodecTest {
                     }
                 });
         assertEquals("e3ddc3ec356fdf2226597dff2e477c420a772d9f2581b4df8406a31f5bcf98b1", Sha256.hex(all));
+    }
+
+    @Test
+    void aCommandNeedsTheLevelOfEveryTailInIt() throws ReflectiveOperationException {
+        RandomRecords random = new RandomRecords(new SplittableRandom(1));
+        for (Class<?> kind : RandomRecords.kinds(Command.class).toList()) {
+            for (int count = 0; count < 20; count++) {
+                Command command = (Command) random.any(kind);
+                assertTrue(command.sinceLevel() >= levelOfTails((Record) command), command::toString);
+            }
+        }
+    }
+
+    private static int levelOfTails(Record record) throws ReflectiveOperationException {
+        int level = RecordTail.level(record);
+        for (RecordComponent component : record.getClass().getRecordComponents()) {
+            if (component.getAccessor().invoke(record) instanceof Record part) {
+                level = Math.max(level, levelOfTails(part));
+            }
+        }
+        return level;
     }
 
     @Test

@@ -3,6 +3,8 @@ package dev.parley.store.state;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.LedgerEntry;
+import dev.parley.store.data.RecordTail;
+import dev.parley.store.data.Tagged;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
@@ -25,9 +27,16 @@ final class RandomRecords {
     private static final String[] TEXTS = {"", "a", "n1", "l2", "text/plain", "é€𝄞", "x".repeat(300)};
 
     private final SplittableRandom random;
+    private boolean tails = true;
 
     RandomRecords(SplittableRandom random) {
         this.random = random;
+    }
+
+    /** Leaves tagged components at their defaults, so that a seed yields the same records as before they were added. */
+    RandomRecords withoutTails() {
+        tails = false;
+        return this;
     }
 
     /** Every record type below a sealed interface. */
@@ -54,7 +63,9 @@ final class RandomRecords {
             constructor.setAccessible(true);
             for (int tries = 0; tries < TRIES_MAX; tries++) {
                 Object[] values = Arrays.stream(components)
-                        .map(component -> value(component.getGenericType()))
+                        .map(component -> !tails && component.isAnnotationPresent(Tagged.class)
+                                ? RecordTail.absent(component)
+                                : value(component.getGenericType()))
                         .toArray();
                 try {
                     return constructor.newInstance(values);
