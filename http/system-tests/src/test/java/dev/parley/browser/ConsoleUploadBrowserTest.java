@@ -12,7 +12,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Maps;
 import com.microsoft.playwright.Page;
 import dev.parley.fixture.Chromium;
-import dev.parley.http.cli.CommandTree;
+import dev.parley.http.cli.Main;
 import dev.parley.http.cli.config.files.ConfigFile;
 import dev.parley.http.cli.config.files.FileLayer;
 import dev.parley.http.cli.config.files.FileLayers;
@@ -495,7 +495,6 @@ final class ConsoleUploadBrowserTest {
         if (prune) {
             words.add("--prune");
         }
-        assertEquals(
-                ExitCode.OK, new CommandTree(terminal).run(words.toArray(String[]::new)), () -> output.toString(UTF_8));
+        assertEquals(ExitCode.OK, Main.run(words, terminal), () -> output.toString(UTF_8));
     }
 }

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.fixture.ParleyProcess;
 import dev.parley.http.TestPorts;
-import dev.parley.http.cli.CommandTree;
+import dev.parley.http.cli.Main;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.StandardOutput;
 import dev.parley.http.cli.shared.terminal.StreamKind;
@@ -241,6 +241,6 @@ final class ConfigProcessTest {
                 Map.of("PARLEY_ENDPOINT", "http://127.0.0.1:" + port));
         List<String> line = new ArrayList<>(List.of("config"));
         line.addAll(List.of(arguments));
-        return new CommandTree(terminal).run(line.toArray(String[]::new));
+        return Main.run(line, terminal);
     }
 }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.parley.fixture.KvClient;
 import dev.parley.fixture.ParleyProcess;
 import dev.parley.http.TestPorts;
-import dev.parley.http.cli.Main;
+import dev.parley.http.cli.fixture.CommandRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -47,7 +47,7 @@ final class ExposedNodeTest {
             assertEquals(1, exposed(client));
         }
         Path pki = directory.resolve("pki");
-        assertEquals(0, Main.commandLine().execute("cert", "create", "--out", pki.toString(), "n1=127.0.0.1"));
+        assertEquals(0, CommandRun.exitCodeOf("cert", "create", "--out", pki.toString(), "n1=127.0.0.1"));
         try (var client = new KvClient(pki.resolve("ca.pem"));
                 var node = start("--tls.directory=pki/n1/tls", "--tls.mode=require")) {
             node.awaitLine(line -> line.startsWith("ready "));

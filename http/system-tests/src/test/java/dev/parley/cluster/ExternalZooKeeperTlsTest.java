@@ -8,7 +8,7 @@ import dev.parley.fixture.KvClient;
 import dev.parley.fixture.ParleyProcess;
 import dev.parley.fixture.TestProgram;
 import dev.parley.http.TestPorts;
-import dev.parley.http.cli.Main;
+import dev.parley.http.cli.fixture.CommandRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -49,8 +49,7 @@ final class ExternalZooKeeperTlsTest {
 
     private void create(String folder) {
         String out = directory.resolve(folder).toString();
-        assertEquals(
-                0, Main.commandLine().execute("cert", "create", "--out", out, "--cluster", folder, "n1=127.0.0.1"));
+        assertEquals(0, CommandRun.exitCodeOf("cert", "create", "--out", out, "--cluster", folder, "n1=127.0.0.1"));
     }
 
     /** ZooKeeper's own main class. Its certificate names 127.0.0.1, wherever it listens. */

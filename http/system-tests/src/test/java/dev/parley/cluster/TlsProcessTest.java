@@ -8,7 +8,7 @@ import dev.parley.coordination.tls.ClientTls;
 import dev.parley.fixture.KvClient;
 import dev.parley.fixture.ParleyProcess;
 import dev.parley.http.TestPorts;
-import dev.parley.http.cli.Main;
+import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.cli.shared.client.AccessFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -104,7 +104,7 @@ final class TlsProcessTest {
         for (int node = 0; node < nodes.length; node++) {
             words.add("n" + (node + 1) + "=127.0.0.1:" + (port + node));
         }
-        assertEquals(0, Main.commandLine().execute(words.toArray(String[]::new)));
+        assertEquals(0, CommandRun.exitCodeOf(words.toArray(String[]::new)));
     }
 
     private void start(int node, String mode, String... more) {

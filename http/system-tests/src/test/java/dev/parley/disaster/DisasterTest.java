@@ -10,7 +10,7 @@ import dev.parley.coordination.zookeeper.server.EmbeddedZooKeeper;
 import dev.parley.fixture.KvClient;
 import dev.parley.fixture.ParleyProcess;
 import dev.parley.http.TestPorts;
-import dev.parley.http.cli.CommandTree;
+import dev.parley.http.cli.Main;
 import dev.parley.http.cli.fixture.BusyMachine;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.StandardOutput;
@@ -429,7 +429,7 @@ final class DisasterTest {
                 new StandardOutput(output, StreamKind.OTHER),
                 output,
                 Map.of());
-        assertEquals(exitCode, new CommandTree(terminal).run(words), () -> output.toString(StandardCharsets.UTF_8));
+        assertEquals(exitCode, Main.run(List.of(words), terminal), () -> output.toString(StandardCharsets.UTF_8));
         return output.toString(StandardCharsets.UTF_8);
     }
 

@@ -230,7 +230,7 @@ final class CommandTreeTest {
     }
 
     private int run(String... arguments) {
-        return new CommandTree(terminal()).run(arguments);
+        return CommandTree.of(terminal(), List.of(arguments)).run(arguments);
     }
 
     private Terminal terminal() {

@@ -62,7 +62,7 @@ final class TypedCommandTest {
         var in = new ByteArrayInputStream("typed\n".getBytes(StandardCharsets.UTF_8));
         var environment = Map.of("PARLEY_ENDPOINT", node.url().replace("http://", ""));
         var terminal = Terminal.of(in, kind, new StandardOutput(to, kind), err, environment);
-        return new CommandTree(terminal).run(arguments);
+        return Main.run(List.of(arguments), terminal);
     }
 
     private String said() {

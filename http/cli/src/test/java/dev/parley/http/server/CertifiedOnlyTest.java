@@ -13,7 +13,7 @@ import dev.parley.coordination.tls.NodeTls;
 import dev.parley.coordination.tls.TlsMode;
 import dev.parley.http.TestPorts;
 import dev.parley.http.api.settings.HttpConfig;
-import dev.parley.http.cli.Main;
+import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.etcd.message.PutRequest;
 import java.io.IOException;
 import java.net.Socket;
@@ -61,7 +61,7 @@ final class CertifiedOnlyTest {
 
     private void createCertificates(String folder) {
         String out = directory.resolve(folder).toString();
-        assertEquals(0, Main.commandLine().execute("cert", "create", "--out", out, "n1=127.0.0.1"));
+        assertEquals(0, CommandRun.exitCodeOf("cert", "create", "--out", out, "n1=127.0.0.1"));
     }
 
     private SSLContext showing(String... certificate) throws Exception {

@@ -11,11 +11,11 @@ import dev.parley.coordination.tls.ClientTls;
 import dev.parley.coordination.tls.NodeTls;
 import dev.parley.coordination.tls.TlsMode;
 import dev.parley.http.api.settings.HttpConfig;
-import dev.parley.http.cli.Main;
 import dev.parley.http.cli.bench.load.Bench;
 import dev.parley.http.cli.bench.load.BenchAccess;
 import dev.parley.http.cli.bench.load.BenchPlan;
 import dev.parley.http.cli.bench.load.BenchReport;
+import dev.parley.http.cli.fixture.CommandRun;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -46,7 +46,7 @@ final class SecurePortTest {
 
     @BeforeAll
     static void create() {
-        assertEquals(0, Main.commandLine().execute("cert", "create", "--out", pki.toString(), "n1=127.0.0.1"));
+        assertEquals(0, CommandRun.exitCodeOf("cert", "create", "--out", pki.toString(), "n1=127.0.0.1"));
     }
 
     private static TestServer start(TlsMode mode) throws Exception {

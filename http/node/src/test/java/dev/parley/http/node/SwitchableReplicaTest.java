@@ -76,7 +76,7 @@ class SwitchableReplicaTest {
     @Test
     void waitingLongPollsLeaveRoomForOtherRequestsWhileZooKeeperIsOutOfReach() throws Exception {
         replica.read("zookeeper", withoutZooKeeper());
-        try (TestServer server = TestServer.of(TestServer.listen(replica, List.of(), Set.of()))) {
+        try (TestServer server = TestServer.listen(replica, List.of(), Set.of())) {
             List<CompletableFuture<HttpReply>> polls = new ArrayList<>();
             for (int i = 0; i < 4 * Runtime.getRuntime().availableProcessors(); i++) {
                 polls.add(CompletableFuture.supplyAsync(

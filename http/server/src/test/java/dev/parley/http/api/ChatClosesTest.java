@@ -43,7 +43,6 @@ class ChatClosesTest {
     @AfterEach
     void stop() {
         server.close();
-        gossiped.chat().close();
     }
 
     /** A connection that reads only when the test does. */

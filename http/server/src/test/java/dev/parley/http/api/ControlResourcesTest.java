@@ -48,14 +48,14 @@ final class ControlResourcesTest {
     @BeforeEach
     void start() {
         node = SingleNode.start();
-        server = TestServer.of(TestServer.listen(
+        server = TestServer.listen(
                 node.replica(),
                 List.of(),
                 alive,
                 Checkpoints.NONE,
                 RequestLimits.AGREED,
                 EventWriter.SILENCE_MAX,
-                board));
+                board);
         run(new MemberCommand.RegisterMember("n1", new UUID(5, 5), "http://127.0.0.1:7070", EntryCodec.FORMAT_LEVEL));
         run(new MemberCommand.RegisterMember("n2", new UUID(6, 6), "http://n2", EntryCodec.FORMAT_LEVEL));
         run(new LivenessCommand.Enter("n1", OWN, "1.2.3", List.of("zone=a", "rack=7"), 1, LivenessCommand.Origin.NONE));

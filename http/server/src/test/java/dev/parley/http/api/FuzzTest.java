@@ -126,7 +126,7 @@ class FuzzTest {
         List<Route> routes = TestServer.routes().stream()
                 .filter(route -> ELSEWHERE.stream().noneMatch(route.template()::startsWith))
                 .toList();
-        Function<ApiRequest, Answer> api = TestServer.api(replica, nanos);
+        Function<ApiRequest, Answer> api = server.api(replica, nanos);
         Map<String, String> faults = new TreeMap<>();
         for (int i = 0; i < CALLS; i++) {
             Route route = FuzzRequests.pick(random, routes);

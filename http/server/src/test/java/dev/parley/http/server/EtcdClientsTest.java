@@ -164,7 +164,7 @@ class EtcdClientsTest {
     /** As for ten minutes of silence, but here a connection is idle after a moment. */
     @Test
     void aWatchWithoutEventsStaysOpenWhileIdleConnectionsEnd() throws Exception {
-        NodeServices node = TestServer.services(server.node().replica(), System::nanoTime);
+        NodeServices node = server.services();
         WatcherRegistry watches = new WatcherRegistry(() -> false);
         var config = new HttpConfig("127.0.0.1", 0, "n1", "test", "1.2.3", List.of());
         Server jetty = new Server();
@@ -201,6 +201,7 @@ class EtcdClientsTest {
             watch.cancel();
         } finally {
             jetty.stop();
+            access.close();
         }
     }
 
@@ -330,7 +331,7 @@ class EtcdClientsTest {
                         "etcdserverpb.KV/Range",
                         RangeRequest.newBuilder().setKey(KEY).build()),
                 Map.entry("etcdserverpb.KV/Txn", TxnRequest.getDefaultInstance()));
-        try (TestServer silent = TestServer.of(TestServer.listen(log, List.of(), Set.of()));
+        try (TestServer silent = TestServer.listen(log, List.of(), Set.of());
                 GrpcClient caller = new GrpcClient(silent.port())) {
             for (Map.Entry<String, Message> call : calls) {
                 HttpFields end = caller.call(call.getKey(), headers)

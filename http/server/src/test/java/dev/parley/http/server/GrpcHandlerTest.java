@@ -367,7 +367,7 @@ class GrpcHandlerTest {
                 submission -> new Replica.Result.Unknown(),
                 new Replica.Reading.Unavailable(Replica.Refusal.NO_QUORUM),
                 ready::get);
-        restart(TestServer.of(TestServer.listen(replica, List.of(), Set.of())));
+        restart(TestServer.listen(replica, List.of(), Set.of()));
         HttpFields headers = HttpFields.build()
                 .put("content-type", "application/grpc")
                 .put("te", "trailers")

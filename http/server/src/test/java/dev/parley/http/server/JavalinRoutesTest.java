@@ -62,7 +62,7 @@ class JavalinRoutesTest {
                     }
                     return method.invoke(node.replica(), arguments);
                 });
-        server = TestServer.of(TestServer.listen(observed, new ProcessService() {
+        server = TestServer.listen(observed, new ProcessService() {
             @Override
             public Kinds kinds() {
                 return InstalledKinds.with(List.of());
@@ -72,7 +72,7 @@ class JavalinRoutesTest {
             public Optional<ProcessHost> host() {
                 return Optional.empty();
             }
-        }));
+        });
     }
 
     @AfterAll

@@ -48,7 +48,7 @@ public final class ProcessNode implements AutoCloseable, ProcessService {
                 Duration.ofSeconds(5),
                 halts::add));
         placer = new Placer(node.replica(), view -> Set.of());
-        server = TestServer.of(TestServer.listen(node.replica(), this));
+        server = TestServer.listen(node.replica(), this);
         node.replica().seekLeadership(true);
     }
 

@@ -81,14 +81,93 @@ public final class TestServer implements AutoCloseable {
     private static final HttpConfig LOCAL =
             new HttpConfig("127.0.0.1", 0, "n1", "test", "1", List.of()).withSealingKeys(KEYS);
 
+    private static final HttpConfig VERSIONED = withOrigins(List.of());
+
     private final Optional<SingleNode> node;
+    private final NodeServices services;
     private final ParleyHttp http;
+    private final List<AccessControl> accessWithoutNetwork = new ArrayList<>();
     public final Set<String> alive;
 
-    private TestServer(Optional<SingleNode> node, ParleyHttp http, Set<String> alive) {
-        this.node = node;
-        this.http = http;
-        this.alive = alive;
+    private TestServer(Parts parts, HttpConfig config) {
+        this.node = parts.node;
+        this.alive = parts.alive;
+        this.services = parts.services();
+        try {
+            this.http = ParleyHttp.listen(config, services, parts.audit, parts.mark);
+        } catch (RuntimeException failure) {
+            closeServices();
+            throw failure;
+        }
+    }
+
+    /** What a server is made of. Each factory method replaces the parts that its tests are about. */
+    private static final class Parts {
+        final Optional<SingleNode> node;
+        final Replica replica;
+        Set<String> alive = new ConcurrentSkipListSet<>();
+        Supplier<NodeFacts> facts = () -> new Facts(alive);
+        Supplier<GossipServices> gossip = TestServer::gossipedAlone;
+        Checkpoints checkpoints = Checkpoints.NONE;
+        StatusBoard board = board();
+        ProcessService processes = ProcessService.NONE;
+        Supplier<AddressRule> destinations = TestServer::destinations;
+        AuditLog audit = AuditLog.NONE;
+        EnforcementMark mark = EnforcementMark.inMemory();
+        Environment environment = realTime();
+
+        /** Starts a node, which the server will close. */
+        Parts() {
+            this.node = Optional.of(SingleNode.start());
+            this.replica = node.get().replica();
+        }
+
+        Parts(Replica replica) {
+            this.node = Optional.empty();
+            this.replica = replica;
+        }
+
+        Parts withClock(LongSupplier nanos) {
+            environment = withoutWallClock(nanos);
+            return this;
+        }
+
+        NodeServices services() {
+            return new NodeServices(
+                    replica,
+                    facts.get(),
+                    new Internal(),
+                    gossip.get(),
+                    checkpoints,
+                    board,
+                    processes,
+                    HealthQueries.UNCONFIGURED,
+                    Egress.direct(destinations),
+                    TestServer::callHook,
+                    environment);
+        }
+
+        TestServer serveWithHooksAndKeys(HttpConfig config) {
+            return new TestServer(
+                    this, config.withHookHosts(List.of("127.0.0.1")).withSealingKeys(KEYS));
+        }
+    }
+
+    private static Environment realTime() {
+        AtomicLong ids = new AtomicLong();
+        return new Environment(
+                System::nanoTime,
+                System::currentTimeMillis,
+                () -> "r" + ids.incrementAndGet(),
+                new SplittableRandom(7));
+    }
+
+    private static Environment withoutWallClock(LongSupplier nanos) {
+        return new Environment(nanos, () -> 0, () -> "r", new SplittableRandom(7));
+    }
+
+    private static HttpConfig withOrigins(List<String> origins) {
+        return new HttpConfig("127.0.0.1", 0, "n1", "test", "1.2.3", origins);
     }
 
     public static TestServer start() {
@@ -96,14 +175,12 @@ public final class TestServer implements AutoCloseable {
     }
 
     public static TestServer start(List<String> origins) {
-        SingleNode node = SingleNode.start();
-        Set<String> alive = new ConcurrentSkipListSet<>();
-        return new TestServer(Optional.of(node), listen(node.replica(), origins, alive), alive);
+        return start(withOrigins(origins));
     }
 
-    /** A client of the given server, which is closed with it. */
-    public static TestServer of(ParleyHttp http) {
-        return new TestServer(Optional.empty(), http, Set.of());
+    /** Returns its argument, because {@code listen} already returns a whole server. */
+    public static TestServer of(TestServer server) {
+        return server;
     }
 
     public static TestServer start(RequestLimits limits) {
@@ -111,100 +188,109 @@ public final class TestServer implements AutoCloseable {
     }
 
     public static TestServer start(RequestLimits limits, Duration silenceMax) {
-        SingleNode node = SingleNode.start();
-        ParleyHttp http = listen(node.replica(), List.of(), Set.of(), Checkpoints.NONE, limits, silenceMax);
-        return new TestServer(Optional.of(node), http, Set.of());
+        return start(VERSIONED.withLimits(limits).withSilenceMax(silenceMax));
     }
 
     public static TestServer start(HttpConfig config) {
-        SingleNode node = SingleNode.start();
-        ParleyHttp http = listen(
-                node.replica(), Set.of(), Checkpoints.NONE, board(), gossipedAlone(), ProcessService.NONE, config);
-        return new TestServer(Optional.of(node), http, Set.of());
+        return new Parts().serveWithHooksAndKeys(config);
     }
 
     /** @param audit is told of requests */
     public static TestServer start(AuditLog audit) {
-        SingleNode node = SingleNode.start();
-        return new TestServer(
-                Optional.of(node),
-                ParleyHttp.listen(LOCAL, services(node.replica(), System::nanoTime), audit, EnforcementMark.inMemory()),
-                Set.of());
+        var parts = new Parts().withClock(System::nanoTime);
+        parts.audit = audit;
+        return new TestServer(parts, LOCAL);
+    }
+
+    public static TestServer start(NodeFacts facts) {
+        var parts = new Parts();
+        parts.facts = () -> facts;
+        return new TestServer(parts, VERSIONED);
+    }
+
+    /** @param gossiped services that the test uses too, and that the server will close */
+    public static TestServer start(GossipServices gossiped) {
+        var parts = new Parts();
+        parts.gossip = () -> gossiped;
+        return parts.serveWithHooksAndKeys(VERSIONED);
     }
 
     /** Before a replica that the caller closes. */
     public static TestServer start(Replica replica, EnforcementMark mark) {
-        return of(ParleyHttp.listen(LOCAL, services(replica, System::nanoTime), AuditLog.NONE, mark));
+        var parts = new Parts(replica).withClock(System::nanoTime);
+        parts.mark = mark;
+        return new TestServer(parts, LOCAL);
     }
 
     /** Before a replica that the caller closes. @param nanos a clock that may run faster than others */
     public static TestServer start(Replica replica, LongSupplier nanos) {
-        return of(ParleyHttp.listen(LOCAL, services(replica, nanos)));
+        return new TestServer(new Parts(replica).withClock(nanos), LOCAL);
     }
 
     /** Serves a replica that the caller closes, with a clock that the test sets, and may call this machine if the rule allows it. */
     public static TestServer start(Replica replica, AtomicLong epochMillis, Supplier<AddressRule> destinations) {
         long startMillis = epochMillis.get();
-        var environment = new Environment(
+        var parts = new Parts(replica);
+        parts.environment = new Environment(
                 () -> (epochMillis.get() - startMillis) * 1_000_000,
                 epochMillis::get,
                 () -> "r",
                 new SplittableRandom(7));
-        return of(ParleyHttp.listen(
-                LOCAL.withHookHosts(List.of("127.0.0.1")), services(replica, environment, destinations)));
+        parts.destinations = destinations;
+        return parts.serveWithHooksAndKeys(LOCAL);
     }
 
     /** Serves a replica that the caller closes, as a node with another key file would. */
     public static TestServer start(Replica replica, SealingKeys keys) {
-        return of(ParleyHttp.listen(
-                LOCAL.withSealingKeys(keys).withHookHosts(List.of("127.0.0.1")), services(replica, System::nanoTime)));
+        return new TestServer(
+                new Parts(replica).withClock(System::nanoTime),
+                LOCAL.withSealingKeys(keys).withHookHosts(List.of("127.0.0.1")));
     }
 
     /** @param bytes of the heap that large bodies and answers may take together */
     static TestServer startWithHeap(long bytes) {
-        return start(new HttpConfig("127.0.0.1", 0, "n1", "test", "1.2.3", List.of()).withHeapBytes(bytes));
+        return start(VERSIONED.withHeapBytes(bytes));
     }
 
     /** @param nanos a clock that may run faster than others, for what happens after a minute */
     static TestServer startWithHeap(long bytes, LongSupplier nanos) {
-        SingleNode node = SingleNode.start();
-        ParleyHttp http = ParleyHttp.listen(
-                new HttpConfig("127.0.0.1", 0, "n1", "test", "1.2.3", List.of()).withHeapBytes(bytes),
-                services(node.replica(), nanos));
-        return new TestServer(Optional.of(node), http, Set.of());
+        return new TestServer(new Parts().withClock(nanos), VERSIONED.withHeapBytes(bytes));
     }
 
     /** Listens on another port, too. */
     static TestServer startWithEtcdPort(int port) {
-        return start(new HttpConfig("127.0.0.1", 0, "n1", "test", "1.2.3", List.of()).withEtcdPort(Optional.of(port)));
+        return start(VERSIONED.withEtcdPort(Optional.of(port)));
     }
 
-    public static ParleyHttp listen(Replica replica, List<String> origins, Set<String> alive) {
+    /** Serves a replica that the caller closes, as do the other methods of this name. */
+    public static TestServer listen(Replica replica, List<String> origins, Set<String> alive) {
         return listen(replica, origins, alive, Checkpoints.NONE);
     }
 
-    public static ParleyHttp listen(Replica replica, List<String> origins, Set<String> alive, Checkpoints checkpoints) {
-        return listen(replica, origins, alive, checkpoints, RequestLimits.AGREED, EventWriter.SILENCE_MAX);
+    public static TestServer listen(Replica replica, List<String> origins, Set<String> alive, Checkpoints checkpoints) {
+        return listen(replica, origins, alive, checkpoints, RequestLimits.AGREED, EventWriter.SILENCE_MAX, board());
     }
 
-    public static TestServer start(NodeFacts facts) {
-        SingleNode node = SingleNode.start();
-        ParleyHttp http = ParleyHttp.listen(
-                new HttpConfig("127.0.0.1", 0, "n1", "test", "1.2.3", List.of()),
-                new NodeServices(
-                        node.replica(),
-                        facts,
-                        new Internal(),
-                        gossipedAlone(),
-                        Checkpoints.NONE,
-                        board(),
-                        ProcessService.NONE,
-                        HealthQueries.UNCONFIGURED,
-                        Egress.direct(TestServer::destinations),
-                        TestServer::callHook,
-                        new Environment(
-                                System::nanoTime, System::currentTimeMillis, () -> "r", new SplittableRandom(7))));
-        return new TestServer(Optional.of(node), http, Set.of());
+    public static TestServer listen(
+            Replica replica,
+            List<String> origins,
+            Set<String> alive,
+            Checkpoints checkpoints,
+            RequestLimits limits,
+            Duration silenceMax,
+            StatusBoard board) {
+        var parts = new Parts(replica);
+        parts.alive = alive;
+        parts.checkpoints = checkpoints;
+        parts.board = board;
+        return parts.serveWithHooksAndKeys(
+                withOrigins(origins).withLimits(limits).withSilenceMax(silenceMax));
+    }
+
+    public static TestServer listen(Replica replica, ProcessService processes) {
+        var parts = new Parts(replica);
+        parts.processes = processes;
+        return parts.serveWithHooksAndKeys(VERSIONED);
     }
 
     /** Plays the receivers of hooks, without a connection. The receiver of the hook {@code archived} refuses every event. */
@@ -219,28 +305,38 @@ public final class TestServer implements AutoCloseable {
         return new AddressRule(Set.of(), Set.of(), List.of(), false);
     }
 
-    /** The routes of a node that has no state. */
+    /** Returns the declarations of all routes. Their handlers belong to a node that has been closed. */
     public static List<Route> routes() {
-        Replica replica = new FixedReplica(
-                submission -> new Replica.Result.Unknown(), new Reading.Unavailable(Replica.Refusal.NOT_READY));
-        NodeServices node = services(replica, () -> 0);
+        NodeServices node = new Parts(withoutState()).services();
         WatcherRegistry watches = new WatcherRegistry(() -> false);
-        return Protocols.of(
-                        LOCAL, node, watches, new Meters(replica, node.facts(), node.board(), watches), access(node))
-                .routes();
+        Meters meters = new Meters(node.replica(), node.facts(), node.board(), watches);
+        try (AccessControl access = access(node)) {
+            return Protocols.of(LOCAL, node, watches, meters, access).routes();
+        } finally {
+            close(node.gossip());
+        }
     }
 
-    /** What answers the requests to a node, without a network. */
-    public static Function<ApiRequest, Answer> api(Replica replica, LongSupplier nanos) {
-        NodeServices node = services(replica, nanos);
+    private static Replica withoutState() {
+        return new FixedReplica(
+                submission -> new Replica.Result.Unknown(), new Reading.Unavailable(Replica.Refusal.NOT_READY));
+    }
+
+    /** Answers requests from another replica and without a network, until this server is closed. */
+    public Function<ApiRequest, Answer> api(Replica replica, LongSupplier nanos) {
+        var parts = new Parts(replica).withClock(nanos);
+        parts.gossip = services::gossip;
+        NodeServices node = parts.services();
+        AccessControl access = access(node);
+        accessWithoutNetwork.add(access);
         WatcherRegistry watches = new WatcherRegistry(() -> false);
         Meters meters = new Meters(replica, node.facts(), node.board(), watches);
-        Protocols protocols = Protocols.of(LOCAL, node, watches, meters, access(node));
+        Protocols protocols = Protocols.of(LOCAL, node, watches, meters, access);
         HostNames hosts = new HostNames(List.of(), replica, HostsFile.ofThisMachine(), () -> true);
         Cors cors = new Cors(List.of(), hosts, replica);
         ProblemAnswers problems = new ProblemAnswers("n1");
         var dispatcher = new RequestDispatcher(
-                access(node), protocols, cors, replica, node.facts(), problems, meters, nanos, Runnable::run);
+                access, protocols, cors, replica, node.facts(), problems, meters, nanos, Runnable::run);
         RoutePaths paths = new RoutePaths(protocols.routes());
         return request -> {
             CompletableFuture<Answer> answer = new CompletableFuture<>();
@@ -251,22 +347,26 @@ public final class TestServer implements AutoCloseable {
 
     /** Rights that nobody enforces. */
     public static AccessControl openAccess() {
-        Replica replica = new FixedReplica(
-                submission -> new Replica.Result.Unknown(), new Reading.Unavailable(Replica.Refusal.NOT_READY));
-        return access(replica);
+        AccessControl access = access(withoutState());
+        access.close(); // This only stops it from following the replica, which never changes.
+        return access;
     }
 
     public static AccessControl access(Replica replica) {
-        return access(services(replica, () -> 0));
+        return access(replica, withoutWallClock(() -> 0));
     }
 
     static AccessControl access(NodeServices node) {
+        return access(node.replica(), node.environment());
+    }
+
+    private static AccessControl access(Replica replica, Environment environment) {
         return AccessControl.follow(
-                node.replica(),
-                node.environment(),
+                replica,
+                environment,
                 LOCAL,
-                node.internal(),
-                node.egress(),
+                new Internal(),
+                Egress.direct(TestServer::destinations),
                 AuditLog.NONE,
                 EnforcementMark.inMemory());
     }
@@ -283,128 +383,12 @@ public final class TestServer implements AutoCloseable {
         }
     }
 
-    static NodeServices services(Replica replica, LongSupplier nanos) {
-        return services(
-                replica, new Environment(nanos, () -> 0, () -> "r", new SplittableRandom(7)), TestServer::destinations);
-    }
-
-    private static NodeServices services(Replica replica, Environment environment, Supplier<AddressRule> destinations) {
-        return new NodeServices(
-                replica,
-                new Facts(Set.of()),
-                new Internal(),
-                gossipedAlone(),
-                Checkpoints.NONE,
-                board(),
-                ProcessService.NONE,
-                HealthQueries.UNCONFIGURED,
-                Egress.direct(destinations),
-                TestServer::callHook,
-                environment);
-    }
-
     /** The status board of a node whose subsystems are not supervised. */
     public static StatusBoard board() {
         return new StatusBoard(
                 new EventLog("n1", "12345678", System::currentTimeMillis),
                 new NodeReports(System::nanoTime),
                 Subsystems.starting(List.of("gateway", "store")));
-    }
-
-    private static ParleyHttp listen(
-            Replica replica,
-            List<String> origins,
-            Set<String> alive,
-            Checkpoints checkpoints,
-            RequestLimits limits,
-            Duration silenceMax) {
-        return listen(replica, origins, alive, checkpoints, limits, silenceMax, board());
-    }
-
-    public static ParleyHttp listen(
-            Replica replica,
-            List<String> origins,
-            Set<String> alive,
-            Checkpoints checkpoints,
-            RequestLimits limits,
-            Duration silenceMax,
-            StatusBoard board) {
-        return listen(
-                replica, origins, alive, checkpoints, limits, silenceMax, board, gossipedAlone(), ProcessService.NONE);
-    }
-
-    /** @param gossiped that the test uses too */
-    public static TestServer start(GossipServices gossiped) {
-        SingleNode node = SingleNode.start();
-        ParleyHttp http = listen(
-                node.replica(),
-                List.of(),
-                Set.of(),
-                Checkpoints.NONE,
-                RequestLimits.AGREED,
-                EventWriter.SILENCE_MAX,
-                board(),
-                gossiped,
-                ProcessService.NONE);
-        return new TestServer(Optional.of(node), http, Set.of());
-    }
-
-    public static ParleyHttp listen(Replica replica, ProcessService processes) {
-        return listen(
-                replica,
-                List.of(),
-                Set.of(),
-                Checkpoints.NONE,
-                RequestLimits.AGREED,
-                EventWriter.SILENCE_MAX,
-                board(),
-                gossipedAlone(),
-                processes);
-    }
-
-    private static ParleyHttp listen(
-            Replica replica,
-            List<String> origins,
-            Set<String> alive,
-            Checkpoints checkpoints,
-            RequestLimits limits,
-            Duration silenceMax,
-            StatusBoard board,
-            GossipServices gossiped,
-            ProcessService processes) {
-        HttpConfig config = new HttpConfig("127.0.0.1", 0, "n1", "test", "1.2.3", origins)
-                .withLimits(limits)
-                .withSilenceMax(silenceMax);
-        return listen(replica, alive, checkpoints, board, gossiped, processes, config);
-    }
-
-    private static ParleyHttp listen(
-            Replica replica,
-            Set<String> alive,
-            Checkpoints checkpoints,
-            StatusBoard board,
-            GossipServices gossiped,
-            ProcessService processes,
-            HttpConfig config) {
-        AtomicLong ids = new AtomicLong();
-        return ParleyHttp.listen(
-                config.withHookHosts(List.of("127.0.0.1")).withSealingKeys(KEYS),
-                new NodeServices(
-                        replica,
-                        new Facts(alive),
-                        new Internal(),
-                        gossiped,
-                        checkpoints,
-                        board,
-                        processes,
-                        HealthQueries.UNCONFIGURED,
-                        Egress.direct(TestServer::destinations),
-                        TestServer::callHook,
-                        new Environment(
-                                System::nanoTime,
-                                System::currentTimeMillis,
-                                () -> "r" + ids.incrementAndGet(),
-                                new SplittableRandom(7))));
     }
 
     /** Groups, channels and chat of a node without peers. */
@@ -425,6 +409,14 @@ public final class TestServer implements AutoCloseable {
                 Groups.open(mesh, System::nanoTime, System::currentTimeMillis, parts.part("groups")),
                 Channels.open(mesh, System::currentTimeMillis, parts.part("channels")),
                 Chat.open(mesh, chatDirectory(), System::nanoTime, System::currentTimeMillis));
+    }
+
+    /** Closes services that were not given to a server. */
+    public static void close(GossipServices gossip) {
+        gossip.groups().close();
+        gossip.channels().close();
+        gossip.chat().close();
+        gossip.mesh().close();
     }
 
     private static Path chatDirectory() {
@@ -506,6 +498,10 @@ public final class TestServer implements AutoCloseable {
 
     public SingleNode node() {
         return node.orElseThrow();
+    }
+
+    NodeServices services() {
+        return services;
     }
 
     public ParleyHttp http() {
@@ -637,7 +633,16 @@ public final class TestServer implements AutoCloseable {
 
     @Override
     public void close() {
-        http.close();
+        try {
+            http.close();
+        } finally {
+            closeServices();
+        }
+    }
+
+    private void closeServices() {
+        accessWithoutNetwork.forEach(AccessControl::close);
+        close(services.gossip());
         node.ifPresent(SingleNode::close);
     }
 }

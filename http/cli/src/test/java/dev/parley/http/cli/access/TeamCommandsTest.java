@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.parley.http.cli.CommandTree;
+import dev.parley.http.cli.Main;
 import dev.parley.http.cli.shared.client.CommentOption;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.StandardOutput;
@@ -75,7 +75,7 @@ final class TeamCommandsTest {
                 new StandardOutput(printed, StreamKind.OTHER),
                 printed,
                 environment);
-        assertEquals(succeeds, new CommandTree(terminal).run(words) == ExitCode.OK, printed::toString);
+        assertEquals(succeeds, Main.run(List.of(words), terminal) == ExitCode.OK, printed::toString);
         return printed.toString(StandardCharsets.UTF_8);
     }
 

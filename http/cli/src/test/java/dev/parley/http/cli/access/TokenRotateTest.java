@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import dev.parley.http.cli.CommandTree;
+import dev.parley.http.cli.Main;
 import dev.parley.http.cli.shared.client.AccessFile;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.StandardOutput;
@@ -17,6 +17,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +35,7 @@ final class TokenRotateTest {
                 new StandardOutput(said, StreamKind.OTHER),
                 said,
                 Map.of("PARLEY_ENDPOINT", "127.0.0.1:" + server.port()));
-        return new CommandTree(terminal).run("token", "rotate", file.toString());
+        return Main.run(List.of("token", "rotate", file.toString()), terminal);
     }
 
     @Test

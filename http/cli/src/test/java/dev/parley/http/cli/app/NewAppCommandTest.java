@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.parley.http.cli.CommandTree;
+import dev.parley.http.cli.Main;
 import dev.parley.http.cli.access.RestartSemaphore;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.StandardOutput;
@@ -52,7 +52,7 @@ final class NewAppCommandTest {
                 new StandardOutput(printed, StreamKind.OTHER),
                 printed,
                 Map.of("PARLEY_ENDPOINT", "127.0.0.1:" + server.port()));
-        return new CommandTree(terminal).run(words);
+        return Main.run(List.of(words), terminal);
     }
 
     private int create(String... words) {

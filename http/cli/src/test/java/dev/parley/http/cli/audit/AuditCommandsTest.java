@@ -7,7 +7,7 @@ import dev.parley.http.audit.AuditEntry;
 import dev.parley.http.audit.AuditLevel;
 import dev.parley.http.audit.AuditWriter;
 import dev.parley.http.audit.AuditWriter.WhenFull;
-import dev.parley.http.cli.CommandTree;
+import dev.parley.http.cli.Main;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.StandardOutput;
 import dev.parley.http.cli.shared.terminal.StreamKind;
@@ -47,7 +47,7 @@ final class AuditCommandsTest {
                 new StandardOutput(printed, StreamKind.OTHER),
                 printed,
                 environment);
-        int code = new CommandTree(terminal).run(words);
+        int code = Main.run(List.of(words), terminal);
         String text = printed.toString(StandardCharsets.UTF_8);
         assertEquals(exitCode, code, text);
         return text.lines().toList();

@@ -10,6 +10,7 @@ import dev.parley.coordination.tls.NodeCertificates.Unusable;
 import dev.parley.coordination.tls.NodeTls;
 import dev.parley.coordination.tls.TlsMode;
 import dev.parley.http.cli.Main;
+import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.node.config.ConfigSources;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.ZooKeeperSettings;
@@ -38,7 +39,7 @@ final class CertificatesTest {
         List<String> words = Stream.concat(
                         Stream.of("cert", "create", "--out", out.toString(), "--cluster", "orders"), Stream.of(nodes))
                 .toList();
-        assertEquals(0, Main.commandLine().execute(words.toArray(String[]::new)));
+        assertEquals(0, CommandRun.exitCodeOf(words.toArray(String[]::new)));
         return out;
     }
 
@@ -46,8 +47,7 @@ final class CertificatesTest {
     void aHostThatNoCertificateCanNameIsRefused() {
         Path out = directory.resolve("pki");
         for (String host : List.of("https://example.org", "example.org:7070", "10.0.0", "a.*.org", "")) {
-            assertEquals(
-                    64, Main.commandLine().execute("cert", "create", "--out", out.toString(), "--host", host, "n1=a"));
+            assertEquals(64, CommandRun.exitCodeOf("cert", "create", "--out", out.toString(), "--host", host, "n1=a"));
         }
         assertTrue(Files.notExists(out));
     }
@@ -59,7 +59,7 @@ final class CertificatesTest {
         String voter = Files.readString(second);
         Files.delete(second);
 
-        assertEquals(0, Main.commandLine().execute("cert", "create", "--out", out.toString(), "n4=10.0.0.4"));
+        assertEquals(0, CommandRun.exitCodeOf("cert", "create", "--out", out.toString(), "n4=10.0.0.4"));
         create("pki", "n1=10.0.0.1", "n2=10.0.0.2", "n3=10.0.0.3", "n4=10.0.0.4", "n5=10.0.0.5");
 
         assertEquals(voter, Files.readString(second));

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.secret.SealingKeys;
-import dev.parley.http.cli.CommandTree;
+import dev.parley.http.cli.Main;
 import dev.parley.http.cli.fixture.CannedNode;
 import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.cli.shared.client.Stages;
@@ -63,7 +63,7 @@ final class ConfigCommandsTest {
                 new StandardOutput(out, StreamKind.OTHER),
                 err,
                 Map.of("PARLEY_ENDPOINT", "http://127.0.0.1:" + port));
-        return new CommandTree(terminal).run(line.split(" ", -1));
+        return Main.run(List.of(line.split(" ", -1)), terminal);
     }
 
     private String printed(String line, byte[] input) {

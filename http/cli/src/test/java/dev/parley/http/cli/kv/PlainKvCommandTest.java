@@ -91,7 +91,7 @@ final class PlainKvCommandTest {
     void requestsOutputAndExitCodeAreThoseOfTheFullCommand(boolean isPlain, String line) {
         List<String> words = List.of(line.replace("URL", url).split(" "));
 
-        Observed full = observe(terminal -> new CommandTree(terminal).run(words.toArray(String[]::new)));
+        Observed full = observe(terminal -> CommandTree.of(terminal, words).run(words.toArray(String[]::new)));
         Observed shortcut = observe(terminal -> {
             assertEquals(
                     isPlain,

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.parley.http.cli.CommandTree;
+import dev.parley.http.cli.Main;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.StandardOutput;
 import dev.parley.http.cli.shared.terminal.StreamKind;
@@ -81,7 +81,7 @@ final class NodeFileTest {
                 new StandardOutput(out, StreamKind.OTHER),
                 err,
                 environment);
-        return new CommandTree(terminal).run(words);
+        return Main.run(List.of(words), terminal);
     }
 
     private int admin(Map<String, String> environment, Path file, String name, String... more) {

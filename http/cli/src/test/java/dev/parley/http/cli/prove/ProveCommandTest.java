@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.parley.http.cli.CommandTree;
+import dev.parley.http.cli.Main;
 import dev.parley.http.cli.prove.ProofCheck.Root;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
@@ -54,7 +54,7 @@ final class ProveCommandTest {
                 new PrintWriter(out, true),
                 new PrintWriter(err, true),
                 Map.of("PARLEY_ENDPOINT", node.url()));
-        return new CommandTree(terminal).run(arguments);
+        return Main.run(List.of(arguments), terminal);
     }
 
     @Test

@@ -33,8 +33,7 @@ class OutcomesTest {
     }
 
     private static TestServer serve(Function<Submission, Result> results, Refusal refusal) {
-        return TestServer.of(
-                TestServer.listen(new FixedReplica(results, new Reading.Unavailable(refusal)), List.of(), Set.of()));
+        return TestServer.listen(new FixedReplica(results, new Reading.Unavailable(refusal)), List.of(), Set.of());
     }
 
     @Test
@@ -119,8 +118,8 @@ class OutcomesTest {
                 new Result.Decided(new Outcome.DeletedSome(5, 10_000), 5),
                 new Result.Decided(new Outcome.Denied("write key a*"), 5)));
         Reading reading = new Reading.Ready(FixedView.ofPuts("k", 4, 0), 0);
-        try (TestServer server = TestServer.of(
-                TestServer.listen(new FixedReplica(submission -> results.pop(), reading), List.of(), Set.of()))) {
+        try (TestServer server =
+                TestServer.listen(new FixedReplica(submission -> results.pop(), reading), List.of(), Set.of())) {
             HttpReply reply = server.post("/v3/kv/deleterange", "{\"key\":\"YQ==\",\"range_end\":\"Yg==\"}");
             assertEquals(
                     "etcdserver: request timed out", reply.json().get("message").asText());
@@ -142,8 +141,7 @@ class OutcomesTest {
             return new Result.Decided(outcome, 6);
         };
         Reading reading = new Reading.Ready(FixedView.ofPuts("k", 5, 0), 0);
-        try (TestServer server =
-                TestServer.of(TestServer.listen(new FixedReplica(results, reading), List.of(), Set.of()))) {
+        try (TestServer server = TestServer.listen(new FixedReplica(results, reading), List.of(), Set.of())) {
             HttpReply stored = server.put("/v1/config-schemas/a", "{}", "Idempotency-Key: k");
             assertEquals(201, stored.status(), stored::toString);
             assertFalse(stored.header("Idempotent-Replay").isPresent());

@@ -25,14 +25,14 @@ final class QueueResourceTest {
     @DisplayName("the level of this node, what it holds back and when that ends")
     void theLevelIsShownAndWhatIsHeldBackIsNotListed() {
         try (SingleNode node = SingleNode.start();
-                TestServer server = TestServer.of(TestServer.listen(
+                TestServer server = TestServer.listen(
                         node.replica(),
                         List.of(),
                         Set.of(),
                         Checkpoints.NONE,
                         RequestLimits.AGREED,
                         EventWriter.SILENCE_MAX,
-                        board))) {
+                        board)) {
             assertEquals(
                     "{\"level\":0,\"depth\":0,\"reset_at\":null}",
                     server.get("/v1/queue").body());

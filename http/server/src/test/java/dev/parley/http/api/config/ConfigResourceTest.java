@@ -431,7 +431,7 @@ class ConfigResourceTest {
         StateMachine.apply(map, 2, 100, new LogEntry.Batch(1, 1, 1_000, commands));
         RestoreCleanup.begin(map);
         FixedReplica replica = new FixedReplica(any -> new Result.Unknown(), new Reading.Ready(new FixedView(map), 0));
-        try (TestServer restored = TestServer.of(TestServer.listen(replica, List.of(), Set.of()))) {
+        try (TestServer restored = TestServer.listen(replica, List.of(), Set.of())) {
             JsonNode page = restored.get("/v1/config-history?path=kept").json();
             assertEquals(7, page.at("/items/0/value").asInt(), page::toString);
         }

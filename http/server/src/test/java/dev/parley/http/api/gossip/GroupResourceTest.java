@@ -134,10 +134,7 @@ class GroupResourceTest {
             }
             events.writeTo(sent);
         } finally {
-            gossip.groups().close();
-            gossip.channels().close();
-            gossip.chat().close();
-            gossip.mesh().close();
+            TestServer.close(gossip);
         }
 
         assertEquals(

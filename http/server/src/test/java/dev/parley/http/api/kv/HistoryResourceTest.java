@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.FixedReplica;
 import dev.parley.http.server.FixedView;
 import dev.parley.http.server.HttpReply;
-import dev.parley.http.server.ParleyHttp;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.replica.Replica.Reading;
 import dev.parley.store.replica.Replica.Result;
@@ -122,8 +121,7 @@ class HistoryResourceTest {
     void theHistoryEndsAtTheCompactionRevisionAndBelowItIsGone() {
         FixedReplica replica =
                 new FixedReplica(any -> new Result.Unknown(), new Reading.Ready(FixedView.ofPuts("k", 9, 5), 0));
-        try (ParleyHttp http = TestServer.listen(replica, List.of(), Set.of());
-                TestServer compacted = TestServer.of(http)) {
+        try (TestServer compacted = TestServer.listen(replica, List.of(), Set.of())) {
             List<Long> revisions = new ArrayList<>();
             history(compacted, "k")
                     .get("items")

@@ -67,7 +67,7 @@ final class BackupResourceTest {
         files.maintain(0);
         files.maintain(0);
         turns.addAll(Collections.nCopies(10, Permit.FREE));
-        server = TestServer.of(TestServer.listen(node.replica(), List.of(), Set.of(), new Checkpoints() {
+        server = TestServer.listen(node.replica(), List.of(), Set.of(), new Checkpoints() {
             @Override
             public Optional<Checkpoint> durable(LogIndex least, Duration patience) {
                 asked.add(least);
@@ -79,7 +79,7 @@ final class BackupResourceTest {
             public MaintenanceLock turns() {
                 return (duty, patience) -> CompletableFuture.completedFuture(Optional.ofNullable(turns.poll()));
             }
-        }));
+        });
     }
 
     private void holdOn() {

@@ -63,7 +63,7 @@ class ScrubResourceTest {
         files.maintain(0);
         files.maintain(0);
         turns.addAll(Collections.nCopies(10, CompletableFuture.completedFuture(Optional.of(Permit.FREE))));
-        server = TestServer.of(TestServer.listen(node.replica(), List.of(), Set.of(), new Checkpoints() {
+        server = TestServer.listen(node.replica(), List.of(), Set.of(), new Checkpoints() {
             @Override
             public Optional<Checkpoint> durable(LogIndex least, Duration patience) {
                 return Optional.of(files.checkpoint());
@@ -78,7 +78,7 @@ class ScrubResourceTest {
             public void giveUp(UUID store, String why) {
                 given.add(store + " " + why);
             }
-        }));
+        });
     }
 
     @AfterEach

@@ -104,7 +104,7 @@ class OpenApiTest {
     @BeforeAll
     static void start() {
         node = SingleNode.start();
-        server = TestServer.of(TestServer.listen(node.replica(), new Idle()));
+        server = TestServer.listen(node.replica(), new Idle());
         node.useNewestFormat();
         run(new MemberCommand.RegisterMember("n1", new UUID(1, 1), "http://n1", EntryCodec.FORMAT_LEVEL));
         run(new LivenessCommand.Enter("n1", new UUID(3, 3), "1", List.of("zone=a"), 1, LivenessCommand.Origin.NONE));

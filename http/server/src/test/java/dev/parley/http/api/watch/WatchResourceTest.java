@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.FixedReplica;
 import dev.parley.http.server.FixedView;
 import dev.parley.http.server.HttpReply;
-import dev.parley.http.server.ParleyHttp;
 import dev.parley.http.server.SseClient;
 import dev.parley.http.server.SseClient.Message;
 import dev.parley.http.server.TestServer;
@@ -323,8 +322,7 @@ class WatchResourceTest {
     void whatWasCompactedIsGoneBeforeTheStreamStarts() {
         FixedReplica replica =
                 new FixedReplica(any -> new Result.Unknown(), new Reading.Ready(FixedView.ofPuts("k", 9, 5), 0));
-        try (ParleyHttp http = TestServer.listen(replica, List.of(), Set.of());
-                TestServer compacted = TestServer.of(http)) {
+        try (TestServer compacted = TestServer.listen(replica, List.of(), Set.of())) {
             for (String from : List.of("from=4", "from=4&wait=1s")) {
                 HttpReply gone = compacted.get(
                         "/v1/watch?key=k&" + from, from.contains("wait") ? "Accept: application/json" : "X: y");

@@ -13,7 +13,7 @@ import dev.parley.coordination.tls.TestCertificate;
 import dev.parley.coordination.tls.TestCertificate.Usage;
 import dev.parley.coordination.tls.TlsMode;
 import dev.parley.http.api.settings.HttpConfig;
-import dev.parley.http.cli.CommandTree;
+import dev.parley.http.cli.Main;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.StandardOutput;
 import dev.parley.http.cli.shared.terminal.StreamKind;
@@ -79,7 +79,7 @@ final class MovingCommandsTest {
                 new PrintWriter(said, true),
                 new PrintWriter(said, true),
                 environment);
-        assertEquals(exitCode, new CommandTree(terminal).run(arguments), said::toString);
+        assertEquals(exitCode, Main.run(List.of(arguments), terminal), said::toString);
         return said.toString();
     }
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.parley.http.cli.CommandTree;
+import dev.parley.http.cli.Main;
 import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.cli.shared.output.WaitNotice;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
@@ -100,7 +100,7 @@ final class NodeRequestTest {
                 err,
                 errKind,
                 Map.of(Endpoint.VARIABLE, endpoints));
-        return new CommandTree(terminal).run(arguments);
+        return Main.run(List.of(arguments), terminal);
     }
 
     @Test

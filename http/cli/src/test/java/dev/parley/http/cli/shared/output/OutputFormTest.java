@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.parley.http.cli.CommandTree;
+import dev.parley.http.cli.Main;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.StandardOutput;
@@ -16,6 +16,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -52,7 +53,7 @@ final class OutputFormTest {
         all.put("PARLEY_ENDPOINT", NODE.url());
         var in = new ByteArrayInputStream(new byte[0]);
         var terminal = Terminal.of(in, kind, new StandardOutput(out, kind), err, all);
-        return new CommandTree(terminal).run(line.split(" "));
+        return Main.run(List.of(line.split(" ")), terminal);
     }
 
     private String printed(StreamKind kind, Map<String, String> environment, String line) {
