@@ -102,7 +102,7 @@ class JsonReaderTest {
     @CsvSource(delimiter = '|', textBlock = """
         [NaN]      | Non-standard token 'NaN' (line 1, column 5).
         [/*a*/ 1]  | Unexpected character ('/' (code 47)): maybe a (non-standard) comment? (line 1, column 2).
-        {"gr\u00f6\u00dfe":1} | The body is not well-formed UTF-8.
+        {"gr\u00f6\u00dfe":1} | Invalid UTF-8: incomplete multi-byte sequence in field name (line 1, column 9); the text must be saved as UTF-8.
         ["gr\u00fcn"] | Invalid UTF-8 start byte 0xfc (line 1, column 6); the text must be saved as UTF-8.
         """)
     void theReasonIsForWhoWroteTheText(String json, String reason) {
