@@ -1,0 +1,71 @@
+"""The command line of .ci/run."""
+
+import argparse
+import signal
+import sys
+from collections.abc import Sequence
+from pathlib import Path
+
+from history import RECENT_HOURS, read_history
+from plan import When, choose, with_needs
+from runner import Result, Runner
+from steps import table
+
+CHECKOUT = Path(__file__).resolve().parents[2]
+
+
+def report(results: Sequence[Result], not_run: str) -> int:
+    """Prints the summary, and returns the exit code."""
+    print(f"== all steps took {max(result.start_second + result.seconds for result in results):.0f} s")
+    print(f"{'step':16} result   start  duration  processor  whole machine")
+    for result in results:
+        print(
+            f"{result.name:16} {'passed' if result.passed else 'FAILED'} {result.start_second:5.0f} s {result.seconds:7.0f} s "
+            f"{result.processor_seconds:8.0f} s {result.machine_processor_seconds:12.0f} s"
+        )
+    print(f"not run: {not_run}")
+    passed = sum(result.passed + result.tests.passed for result in results)
+    failed = sum((not result.passed) + len(result.tests.failures) for result in results)
+    print(f"{passed} passed, {failed} failed")
+    return 1 if failed else 0
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(prog=".ci/run", description="Runs the gate; see docs/contributing.md.", allow_abbrev=False)
+    parser.add_argument("steps", nargs="*", metavar="STEP", help="run only these steps, and the steps that they need")
+    parser.add_argument("--all", action="store_true", help="run every step, with all seeds, releases, soaks, faults and planted bugs")
+    parser.add_argument(
+        "--since", metavar="COMMIT", help=f"select trials by the changes after COMMIT, not by the last {RECENT_HOURS} hours"
+    )
+    parser.add_argument("--list", action="store_true", help="only say which steps would run, and why")
+    options = parser.parse_args()
+
+    steps = table(repetitions=options.all)
+    names = [step.name for step in steps]
+    checks = [step.name for step in steps if step.when is not When.ON_DEMAND]
+    if unknown := [name for name in options.steps if name not in names]:
+        print(f".ci/run: there is no step {unknown[0]}; the steps are {' '.join(names)}", file=sys.stderr)
+        return 64
+    if options.steps or options.all:
+        chosen = dict.fromkeys(options.steps or checks, "requested")
+    else:
+        chosen = choose(steps, read_history(CHECKOUT, options.since))
+    reasons = with_needs(steps, chosen)
+    selected = [step for step in steps if step.name in reasons]
+    not_run = " ".join(name for name in checks if name not in reasons) or "nothing"
+
+    for step in selected:
+        print(f"{step.name:16} {reasons[step.name]}")
+    if options.list:
+        print(f"not run: {not_run}")
+        return 0
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    try:
+        return report(Runner(CHECKOUT).run(selected), not_run)
+    except KeyboardInterrupt:
+        print(".ci/run: interrupted", file=sys.stderr)
+        return 130
+
+
+if __name__ == "__main__":
+    sys.exit(main())
