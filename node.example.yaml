@@ -384,6 +384,11 @@
   # A duration, PARLEY_PROCESSES_GUARD_TIMEOUT
   #guard-timeout:
 
+  # How long processes may take to stop after the node receives SIGTERM, from 1s to 1h. Each process gets its
+  # stop_timeout, up to this limit. Allow the node 5s more than this before it is killed.
+  # A duration, PARLEY_PROCESSES_SHUTDOWN_TIMEOUT
+  #shutdown-timeout: 10s
+
   # The hosts that callback and cron processes may call from this node, as host (any port) or host:port.
   # Default: none.
   # A list, PARLEY_PROCESSES_CALLBACK_HOSTS

@@ -652,6 +652,7 @@ schemas:
   RestartIntensity:
     restarts: How many restarts are allowed, 0 to 1,000; the default is 5
     within: The period in which restarts are counted; the default is 10s
+    on_limit: "What follows when the limit is exceeded: retry or fail. The default is retry for a permanent process with the default limit, and otherwise fail. Responses omit the default"
   Placement:
     strategy: Always consistent-hash
     labels: The process runs only on nodes that have all these labels, each written as key=value

@@ -274,7 +274,7 @@ schemas:
   Review: {id: text, state: text, author: text, at: time, comment: text, paths: [text], count: integer, approved_by: [text], approvals_missing: integer, approver_roles: [text], may_approve: boolean, (stages): [Stage], (stop_when): StopWhen, (healthy): text, (reason): text, (rejected_by): text, (revision): integer, (rollout): text, (rollout_state): text, (changes): [ReviewChange], (schemas): [ReviewSchema], (targets): TargetList}
   ReviewList: {revision: integer, items: [Review], (filtered): boolean}
 
-  RestartIntensity: {(restarts): integer, (within): duration}
+  RestartIntensity: {(restarts): integer, (within): duration, (on_limit): text}
   Placement: {(strategy): text, (labels): [text]}
   Specification: {kind: text, (arguments): json, (restart): text, (restart_intensity): RestartIntensity, (redundancy): NumberOrText, (placement): Placement, (hand_over): boolean, (start_timeout): duration, (stop_timeout): duration, (tags): [text], (metadata): {"*": text}}
   NamedSpecification: {name: text, kind: text, (wait_for): text, "*": json}

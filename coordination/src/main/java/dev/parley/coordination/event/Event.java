@@ -60,6 +60,7 @@ public record Event(
             "process_failed",
             "process_finished",
             "process_stopped",
+            "process_worker_unconfirmed",
             "redistribution_begun",
             "redistribution_ended",
             "rollout_started",

@@ -50,8 +50,9 @@ public final class HashRing {
     public List<String> owners(String name, int count) {
         List<String> owners = new ArrayList<>();
         long at = hash(name);
-        collect(points.tailMap(at, true), owners, count);
-        collect(points.headMap(at, false), owners, count);
+        int wanted = Math.min(count, nodes.size());
+        collect(points.tailMap(at, true), owners, wanted);
+        collect(points.headMap(at, false), owners, wanted);
         return List.copyOf(owners);
     }
 

@@ -7,6 +7,16 @@ public interface Kind {
     /** As specifications name it: {@code [a-z][a-z0-9-]{0,63}}. */
     String name();
 
+    /** The commands and hosts that this node's settings allow for the kind, as {@link Requirements} names them. */
+    default List<String> abilities() {
+        return List.of();
+    }
+
+    /** Whether the work runs inside the node's JVM, where only halting the node can end work that ignores a kill. */
+    default boolean runsInNode() {
+        return true;
+    }
+
     /** Everything that is wrong with the arguments, before anything is agreed or started; empty when nothing is. */
     List<Fault> faults(String argumentsJson);
 

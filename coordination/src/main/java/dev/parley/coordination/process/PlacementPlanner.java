@@ -6,17 +6,20 @@ import dev.parley.store.command.PlacementCommand.PlaceInstance;
 import dev.parley.store.command.PlacementCommand.WithdrawInstance;
 import dev.parley.store.command.ProcessSpecification;
 import dev.parley.store.data.MapView;
+import dev.parley.store.data.SystemKeys;
 import dev.parley.store.view.LiveMembers;
 import dev.parley.store.view.LiveMembers.LiveMember;
 import dev.parley.store.view.Processes;
 import dev.parley.store.view.Processes.Placement;
 import dev.parley.store.view.Processes.Process;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -30,11 +33,16 @@ public final class PlacementPlanner {
     /** Instances that are on the move at a time; the others go on where they are. */
     static final int MOVES_MAX = 16;
 
+    private static final long SCAN_INTERVAL_MILLIS_MAX = 250;
+
     private final long epoch;
     private final Map<String, LiveMember> there = new HashMap<>();
     private final Set<String> draining;
+    private final boolean abilitiesAnnounced;
+    private final Map<Requirements, List<String>> suitable = new HashMap<>();
     private final Map<List<String>, HashRing> rings = new HashMap<>();
     private final List<PlacementCommand> commands = new ArrayList<>();
+    private final List<RetrySchedule.Candidate> candidates = new ArrayList<>();
     private int moving;
     private int lost;
     private boolean deferred;
@@ -42,6 +50,7 @@ public final class PlacementPlanner {
     private PlacementPlanner(long epoch, MapView view, Set<String> draining) {
         this.epoch = epoch;
         this.draining = draining;
+        this.abilitiesAnnounced = Requirements.areAnnounced(view);
         LiveMembers.all(view).forEach(liveMember -> there.put(liveMember.node(), liveMember));
     }
 
@@ -50,11 +59,13 @@ public final class PlacementPlanner {
      *
      * @param moves instances that are on the move, with those that are to be and those whose node is gone
      * @param complete whether nothing is left that had to wait for its turn
+     * @param candidates what is to be done about recent failures, when the {@link RetrySchedule} says so
      */
-    public record Plan(List<PlacementCommand> commands, int moves, boolean complete) {}
+    record Plan(
+            List<PlacementCommand> commands, int moves, boolean complete, List<RetrySchedule.Candidate> candidates) {}
 
     /** @param draining nodes that are to get nothing new and lose what they have */
-    public static Plan decide(MapView view, long epoch, Set<String> draining, int commandsMax) {
+    static Plan decide(MapView view, long epoch, Set<String> draining, int commandsMax) {
         var placing = new PlacementPlanner(epoch, view, draining);
         Map<String, List<Placement>> placed = Processes.placements(view).stream()
                 .collect(Collectors.groupingBy(Placement::name, LinkedHashMap::new, Collectors.toList()));
@@ -65,7 +76,7 @@ public final class PlacementPlanner {
                 .filter(placement -> placing.isLost(placement) || isLeftOver(placement, wanted))
                 .forEach(placing::forget));
         for (Process process : processes) {
-            if (process.run() && placing.commands.size() < commandsMax) {
+            if (process.run()) {
                 placing.place(process, placed.getOrDefault(process.name(), List.of()));
             }
         }
@@ -74,7 +85,8 @@ public final class PlacementPlanner {
         return new Plan(
                 List.copyOf(commands.subList(0, Math.min(commands.size(), commandsMax))),
                 placing.moving + placing.lost,
-                complete);
+                complete,
+                List.copyOf(placing.candidates));
     }
 
     private void count(MapView view, Placement placement) {
@@ -120,8 +132,10 @@ public final class PlacementPlanner {
         List<String> homes = homes(process, ring);
         List<String> wanted = process.specification().isSingleton() ? List.of(choice(process, ring)) : homes;
         for (Placement placement : held) {
-            if (placement.isOf(process) && isToMove(process, placement, homes, wanted)) {
+            if (placement.isOf(process) && isToMove(placement, homes, wanted)) {
                 withdraw(placement);
+            } else if (placement.isOf(process) && placement.failures() > 0) {
+                candidates.add(new RetrySchedule.Candidate(placement, nextStep(process, placement, held, ring)));
             }
         }
         Set<String> taken = held.stream().map(Placement::node).collect(Collectors.toSet());
@@ -131,22 +145,56 @@ public final class PlacementPlanner {
             String node = wanted.get(i);
             if (!taken.contains(node)) {
                 String home = process.specification().isSingleton() ? homes.getFirst() : node;
-                long memberEpoch = there.get(node).memberEpoch();
-                commands.add(new PlaceInstance(epoch, process.name(), process.revision(), node, memberEpoch, home));
+                commands.add(placeOn(process, node, home));
                 free--;
             }
         }
     }
 
-    /** Nodes that are there, have the labels and do not drain. */
+    private PlaceInstance placeOn(Process process, String node, String home) {
+        long memberEpoch = Objects.requireNonNull(there.get(node)).memberEpoch();
+        return new PlaceInstance(epoch, process.name(), process.revision(), node, memberEpoch, home);
+    }
+
+    private Optional<PlacementCommand> nextStep(
+            Process process, Placement placement, List<Placement> held, HashRing ring) {
+        return switch (placement.stage()) {
+            case FAILED -> Optional.of(retry(process, placement, held, ring));
+            case RUNNING ->
+                Optional.of(new PlacementCommand.ConfirmRecovery(
+                        epoch, placement.name(), placement.node(), placement.token()));
+            case PLACED, FINISHED -> Optional.empty();
+        };
+    }
+
+    /** Tries the free nodes in turn, unless a user chose the node. If none is left, the instance is no longer needed. */
+    private PlacementCommand retry(Process process, Placement failed, List<Placement> held, HashRing ring) {
+        List<String> free =
+                new ArrayList<>(ring.owners(process.name(), ring.nodes().size()));
+        String home = free.getFirst();
+        held.stream()
+                .filter(other -> other.token() != failed.token())
+                .map(Placement::node)
+                .forEach(free::remove);
+        if (free.isEmpty()) {
+            return new ForgetInstance(epoch, failed.name(), failed.node(), failed.token());
+        }
+        String node = free.contains(process.target())
+                ? process.target()
+                : free.get((free.indexOf(failed.node()) + 1) % free.size());
+        return new PlacementCommand.RetryInstance(failed.node(), failed.token(), placeOn(process, node, home));
+    }
+
+    /** Nodes that are there, can run the process and do not drain. */
     private HashRing ringFor(ProcessSpecification specification) {
-        return rings.computeIfAbsent(
-                specification.labels(),
-                labels -> HashRing.of(there.values().stream()
-                        .filter(liveMember -> liveMember.labels().containsAll(labels))
+        List<String> nodes =
+                suitable.computeIfAbsent(Requirements.of(specification), requirements -> there.values().stream()
+                        .filter(member ->
+                                requirements.unmetBy(member, abilitiesAnnounced).isEmpty())
                         .map(LiveMember::node)
                         .filter(node -> !draining.contains(node))
-                        .toList()));
+                        .toList());
+        return rings.computeIfAbsent(nodes, HashRing::of);
     }
 
     private static List<String> homes(Process process, HashRing ring) {
@@ -166,13 +214,22 @@ public final class PlacementPlanner {
                 .orElseGet(owners::getFirst);
     }
 
-    private boolean isToMove(Process process, Placement placement, List<String> homes, List<String> wanted) {
+    private boolean isToMove(Placement placement, List<String> homes, List<String> wanted) {
         if (placement.withdrawn() || placement.stage().isOver() || wanted.contains(placement.node())) {
             return false;
         }
-        return !process.specification().isSingleton()
-                || draining.contains(placement.node())
-                || !homes.contains(placement.home());
+        if (draining.contains(placement.node())) {
+            return true;
+        }
+        // At the end of an upgrade, the ring lacks each node until its announcement arrives.
+        return !homes.contains(placement.home())
+                && !isUnannounced(placement.node())
+                && !isUnannounced(placement.home());
+    }
+
+    private boolean isUnannounced(String node) {
+        LiveMember member = there.get(node);
+        return abilitiesAnnounced && member != null && member.abilities().isEmpty();
     }
 
     private void withdraw(Placement placement) {
@@ -188,7 +245,13 @@ public final class PlacementPlanner {
     public static Optional<Placement> heldBy(MapView view, String node) {
         return Processes.placements(view).stream()
                 .filter(placement -> placement.node().equals(node))
-                .filter(placement -> !placement.stage().isOver() && placement.isNodeLive(view))
+                .filter(placement -> placement.isActive(view))
                 .findFirst();
+    }
+
+    /** How long to leave between two scans of all processes, so that frequent changes cannot keep a processor busy. */
+    static Duration scanInterval(MapView view) {
+        long processes = SystemKeys.number(view, SystemKeys.PROCESS_COUNT, 0);
+        return Duration.ofMillis(Math.min(processes / 4, SCAN_INTERVAL_MILLIS_MAX));
     }
 }

@@ -9,7 +9,8 @@ import dev.parley.store.data.MapView;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.storage.StateView;
-import dev.parley.store.view.ClusterEvents;
+import dev.parley.store.view.LiveMembers;
+import dev.parley.store.view.LiveMembers.LiveMember;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,25 +32,37 @@ public final class Placer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Placer.class);
 
     private static final Duration LOOK_EVERY = Duration.ofMillis(500);
+
+    /** A node that leaves changes no key, so the time until its processes heal includes this interval. */
+    private static final Duration CHECK_MEMBERS_EVERY = Duration.ofMillis(200);
+
     private static final Duration NAP = Duration.ofMillis(10);
     private static final Duration ASKED_WITHIN = Duration.ofSeconds(5);
     private static final int COMMANDS_MAX = 128;
 
     private final Replica replica;
     private final Function<MapView, Set<String>> draining;
+    private final LongSupplier nanos;
+    private final RetrySchedule retries = new RetrySchedule();
     private final Thread thread = Thread.ofPlatform().daemon().name("placer").unstarted(this::run);
     private final AtomicInteger underWay = new AtomicInteger();
     private final AtomicBoolean missed = new AtomicBoolean();
     private Optional<Looked> looked = Optional.empty();
     private long lookedAtRevision;
+    private long nextScanNanos;
     private boolean redistributing;
     private volatile boolean closed;
 
     /** What the last plan was made from; the same again needs no other. */
-    private record Looked(long epoch, long nextEvent, Set<String> draining) {}
+    private record Looked(long epoch, List<LiveMember> members, Set<String> draining) {}
 
-    /** @param draining nodes that are to get nothing new */
-    public Placer(Replica replica, Function<MapView, Set<String>> draining) {
+    /**
+     * @param draining nodes that are to get nothing new
+     * @param nanos monotonic
+     */
+    public Placer(Replica replica, Function<MapView, Set<String>> draining, LongSupplier nanos) {
+        this.nanos = nanos;
+        this.nextScanNanos = nanos.getAsLong();
         this.replica = replica;
         this.draining = draining;
     }
@@ -81,11 +95,12 @@ public final class Placer implements AutoCloseable {
         try (StateView view = newest.get()) {
             place(view, status.epoch());
         }
-        boolean changed = replica.awaitChange(Keyspace.PROCESS, KeyRange.ALL, lookedAtRevision, LOOK_EVERY);
+        boolean changed = replica.awaitChange(Keyspace.PROCESS, KeyRange.ALL, lookedAtRevision, CHECK_MEMBERS_EVERY);
         if (changed) {
             looked = Optional.empty();
         }
-        LockSupport.parkNanos(this, NAP.toNanos()); // what comes together is looked at together
+        // Changes that arrive close together share one plan.
+        LockSupport.parkNanos(this, Math.max(NAP.toNanos(), nextScanNanos - nanos.getAsLong()));
     }
 
     private void place(StateView view, long epoch) {
@@ -96,13 +111,18 @@ public final class Placer implements AutoCloseable {
             return;
         }
         Set<String> drained = draining.apply(view);
-        var now = new Looked(epoch, ClusterEvents.next(view), drained);
-        if (looked.equals(Optional.of(now)) && !missed.getAndSet(false)) {
+        var now = new Looked(epoch, LiveMembers.all(view), drained);
+        if (looked.equals(Optional.of(now)) && !missed.getAndSet(false) && !retries.isRoundDue(nanos.getAsLong())) {
             return; // a change that came during the last pause is above lookedAtRevision, and is awaited next
         }
         lookedAtRevision = revision;
         PlacementPlanner.Plan plan = PlacementPlanner.decide(view, epoch, drained, COMMANDS_MAX);
         List<PlacementCommand> commands = new ArrayList<>(plan.commands());
+        commands.addAll(retries.due(plan.candidates(), nanos.getAsLong()));
+        if (plan.commands().isEmpty() && plan.moves() == 0) {
+            nextScanNanos =
+                    nanos.getAsLong() + PlacementPlanner.scanInterval(view).toNanos();
+        }
         // It has ended when nothing moves and everything has its place again.
         boolean moves = plan.moves() > 0 || redistributing && !plan.commands().isEmpty();
         if (moves != redistributing) {
@@ -117,7 +137,6 @@ public final class Placer implements AutoCloseable {
                     missed.set(true);
                 }
                 underWay.decrementAndGet();
-                LockSupport.unpark(thread);
             });
         }
     }

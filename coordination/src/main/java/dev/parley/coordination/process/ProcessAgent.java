@@ -5,10 +5,12 @@ import dev.parley.coordination.process.ProcessHost.Held;
 import dev.parley.coordination.process.ProcessReconciler.Errand;
 import dev.parley.store.command.PlacementCommand.ReportInstance;
 import dev.parley.store.command.PlacementCommand.ReportInstance.Report;
+import dev.parley.store.command.ProcessSpecification;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.Limits;
 import dev.parley.store.data.Texts;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Reading;
@@ -21,10 +23,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,13 +46,16 @@ public final class ProcessAgent implements AutoCloseable, ProcessHost.Listener {
     private static final Duration NAP = Duration.ofMillis(20);
     private static final Duration ASKED_WITHIN = Duration.ofSeconds(5);
     private static final Duration HANDED_ON_WITHIN = Duration.ofSeconds(2);
-    private static final Duration STOPPED_WITHIN = Duration.ofSeconds(2);
+    private static final Duration CRON_STOPPED_WITHIN = Duration.ofSeconds(2);
+    private static final Duration REPORTED_WITHIN = Duration.ofSeconds(1);
+    private static final Duration ANNOUNCE_EVERY = Duration.ofMillis(100);
 
     private final String node;
     private final Replica replica;
     private final LongSupplier nanos;
     private final SessionWatchdog lifeline;
     private final Consumer<String> halt;
+    private final AbilityAnnouncer announcer;
     private final Thread thread = Thread.ofPlatform().daemon().name("processes").unstarted(this::run);
     private final Thread watch =
             Thread.ofPlatform().daemon().name("processes-watch").unstarted(this::watch);
@@ -59,9 +67,11 @@ public final class ProcessAgent implements AutoCloseable, ProcessHost.Listener {
     private long askedNanos;
     private long seen;
     private boolean due = true;
+    private Duration scanInterval = Duration.ZERO;
 
     private volatile Optional<ProcessHost> host = Optional.empty();
     private volatile boolean taking = true;
+    private volatile boolean shuttingDown;
     private volatile boolean closed;
 
     /**
@@ -75,6 +85,7 @@ public final class ProcessAgent implements AutoCloseable, ProcessHost.Listener {
         this.replica = replica;
         this.nanos = nanos;
         this.halt = halt;
+        this.announcer = new AbilityAnnouncer(node, replica);
         this.lifeline = new SessionWatchdog(() -> session.get().toNanos(), nanos.getAsLong());
     }
 
@@ -88,6 +99,13 @@ public final class ProcessAgent implements AutoCloseable, ProcessHost.Listener {
     /** How long this node's programs may keep running if the cluster does not answer again. */
     public Duration untilDeadline() {
         return Duration.ofNanos(lifeline.untilDeadlineNanos(nanos.getAsLong()));
+    }
+
+    /** Halts the node for an instance that ignores its kill, unless the node is about to exit anyway. */
+    public void hangs(String why) {
+        if (!shuttingDown) {
+            halt.accept(why);
+        }
     }
 
     @Override
@@ -131,9 +149,10 @@ public final class ProcessAgent implements AutoCloseable, ProcessHost.Listener {
 
     private void look(ProcessHost runs) {
         if (!replica.status().staleReady()) {
-            LockSupport.parkNanos(this, LOOK_EVERY.toNanos()); // the node has not joined yet
+            LockSupport.parkNanos(this, ANNOUNCE_EVERY.toNanos()); // the node has not joined yet
             return;
         }
+        boolean announced = announcer.announce(runs);
         boolean concerned = isConcerned(runs);
         if (concerned && (due || !taking || nanos.getAsLong() - askedNanos >= lifeline.periodNanos())) {
             due = false;
@@ -141,7 +160,7 @@ public final class ProcessAgent implements AutoCloseable, ProcessHost.Listener {
         }
         sendReports();
         if (!concerned) {
-            rest(LOOK_EVERY.toNanos());
+            rest((announced ? LOOK_EVERY : ANNOUNCE_EVERY).toNanos());
         } else if (!due) {
             // The time that a slow answer took counts against the watchdog, so it is not added to the period.
             rest(Math.max(NAP.toNanos(), askedNanos + lifeline.periodNanos() - nanos.getAsLong()));
@@ -172,7 +191,8 @@ public final class ProcessAgent implements AutoCloseable, ProcessHost.Listener {
         long start = nanos.getAsLong();
         Duration slice = Duration.ofNanos(Math.min(nanosMax, LOOK_EVERY.toNanos()));
         due |= replica.awaitChange(Keyspace.PROCESS, KeyRange.ALL, seen, slice);
-        long left = NAP.toNanos() - (nanos.getAsLong() - start);
+        long pause = Math.max(NAP.toNanos(), shuttingDown ? 0 : Math.min(nanosMax, scanInterval.toNanos()));
+        long left = pause - (nanos.getAsLong() - start);
         if (left > 0) {
             LockSupport.parkNanos(this, left); // what comes together is looked at together
         }
@@ -188,6 +208,7 @@ public final class ProcessAgent implements AutoCloseable, ProcessHost.Listener {
             return false;
         }
         try (StateView view = newest.get()) {
+            scanInterval = PlacementPlanner.scanInterval(view);
             if (PlacementPlanner.heldBy(view, node).isPresent()) {
                 return true; // what brought it here is seen only when it is attended to
             }
@@ -197,13 +218,14 @@ public final class ProcessAgent implements AutoCloseable, ProcessHost.Listener {
     }
 
     private void attend(ProcessHost runs, StateView view) {
-        boolean mayStart = taking && lifeline.mayStart(nanos.getAsLong());
-        for (Errand errand : ProcessReconciler.decide(view, node, runs.held(), over, taking)) {
+        boolean mayStart = !shuttingDown && lifeline.mayStart(nanos.getAsLong());
+        List<Errand> errands = ProcessReconciler.decide(view, node, runs.held(), over, taking);
+        scanInterval = errands.isEmpty() ? PlacementPlanner.scanInterval(view) : Duration.ZERO;
+        for (Errand errand : errands) {
             switch (errand) {
-                case ProcessReconciler.Start(Assignment assignment) -> {
+                case ProcessReconciler.Start start -> {
                     if (mayStart) {
-                        runs.start(assignment, new ReplicaEffects(replica, assignment.name(), assignment.token()));
-                        LockSupport.unpark(watch);
+                        launch(runs, start);
                     }
                 }
                 case ProcessReconciler.Stop stop -> stop(runs, stop);
@@ -220,17 +242,34 @@ public final class ProcessAgent implements AutoCloseable, ProcessHost.Listener {
         }
     }
 
+    private void launch(ProcessHost runs, ProcessReconciler.Start start) {
+        Assignment assignment = start.assignment();
+        var effects = new ReplicaEffects(replica, assignment.name(), assignment.token());
+        if (start.isRetry()) {
+            runs.retry(assignment, effects);
+        } else {
+            runs.start(assignment, effects);
+        }
+        LockSupport.unpark(watch);
+    }
+
     private void stop(ProcessHost runs, ProcessReconciler.Stop stop) {
+        stop(runs, stop, Duration.ofMillis(Limits.PROCESS_MILLIS_MAX));
+    }
+
+    private void stop(ProcessHost runs, ProcessReconciler.Stop stop, Duration atMost) {
         Held held = stop.held();
-        if (!stopping.add(held)) {
+        // An instance that has already ended has its own report, which a second one must not replace.
+        boolean first = over.add(held) && stopping.add(held);
+        CompletionStage<ProcessHost.Stop> stopped = runs.stop(held.name(), held.token(), atMost);
+        if (!first) {
             return;
         }
-        over.add(held);
-        runs.stop(held.name(), held.token()).thenAccept(ended -> {
+        stopped.thenAccept(ended -> {
             switch (ended) {
                 case ProcessHost.Stopped(Optional<byte[]> state) -> released(held, stop.told(), state);
                 case ProcessHost.Killed killed -> released(held, stop.told(), Optional.empty());
-                case ProcessHost.Hanging hanging -> halt.accept("process " + held.name() + " cannot be stopped");
+                case ProcessHost.Hanging hanging -> hangs("process " + held.name() + " cannot be stopped");
             }
             stopping.remove(held);
             sendReports();
@@ -289,21 +328,40 @@ public final class ProcessAgent implements AutoCloseable, ProcessHost.Listener {
 
     // -- the end ----------------------------------------------------------------------------------------------------
 
-    /** Nothing new is started here; what runs is handed on for a while, then stopped. May be called twice. */
     @Override
     public void close() {
+        shutDown(Duration.ZERO);
+    }
+
+    /**
+     * Starts nothing new, and gives each instance its stop timeout, but no more than {@code timeout} from now. Returns as soon as the cluster
+     * knows that all have stopped. May be called twice.
+     */
+    public void shutDown(Duration timeout) {
         if (closed || host.isEmpty()) {
             closed = true;
             return;
         }
         ProcessHost runs = host.get();
-        long deadline = nanos.getAsLong() + HANDED_ON_WITHIN.toNanos();
-        if (hasOthers()) {
-            awaitNothing(runs, deadline); // the leader moves what it can, a few at a time
+        long begun = nanos.getAsLong();
+        long deadline = begun + timeout.toNanos();
+        shuttingDown = true;
+        if (hasOthers() && timeout.compareTo(HANDED_ON_WITHIN) > 0) {
+            // The leader moves a few instances at a time. Those that may need all the time cannot wait for their turn.
+            long affordable = timeout.minus(HANDED_ON_WITHIN).toMillis();
+            stopBy(
+                    runs,
+                    deadline,
+                    heldWith(runs, wanted -> !isCron(wanted) && wanted.stopTimeoutMillis() > affordable));
+            await(() -> runs.held().isEmpty() && reports.isEmpty(), begun + HANDED_ON_WITHIN.toNanos());
         }
+        stopBy(runs, nanos.getAsLong() + CRON_STOPPED_WITHIN.toNanos(), heldWith(runs, ProcessAgent::isCron));
+        stopBy(runs, deadline, runs.held());
         taking = false;
         LockSupport.unpark(thread);
-        awaitNothing(runs, nanos.getAsLong() + STOPPED_WITHIN.toNanos());
+        long last = deadline + REPORTED_WITHIN.toNanos();
+        await(stopping::isEmpty, last);
+        await(() -> reports.isEmpty() || nanos.getAsLong() - last >= 0, nanos.getAsLong() + HANDED_ON_WITHIN.toNanos());
         closed = true;
         thread.interrupt(); // it may wait for a change
         join(thread);
@@ -321,8 +379,32 @@ public final class ProcessAgent implements AutoCloseable, ProcessHost.Listener {
         }
     }
 
-    private void awaitNothing(ProcessHost runs, long deadline) {
-        while ((!runs.held().isEmpty() || !reports.isEmpty()) && nanos.getAsLong() - deadline < 0) {
+    private static boolean isCron(ProcessSpecification specification) {
+        return specification.kind().equals(Kinds.CRON);
+    }
+
+    private List<Held> heldWith(ProcessHost runs, Predicate<ProcessSpecification> condition) {
+        Optional<StateView> newest = replica.view();
+        if (newest.isEmpty()) {
+            return List.of();
+        }
+        try (StateView view = newest.get()) {
+            return runs.held().stream()
+                    .filter(held -> Processes.find(view, held.name())
+                            .map(Processes.Process::specification)
+                            .filter(condition)
+                            .isPresent())
+                    .toList();
+        }
+    }
+
+    private void stopBy(ProcessHost runs, long deadline, List<Held> instances) {
+        Duration left = Duration.ofNanos(Math.max(0, deadline - nanos.getAsLong()));
+        instances.forEach(held -> stop(runs, new ProcessReconciler.Stop(held, true), left));
+    }
+
+    private void await(BooleanSupplier condition, long deadline) {
+        while (!condition.getAsBoolean() && nanos.getAsLong() - deadline < 0) {
             LockSupport.parkNanos(this, NAP.toNanos());
         }
     }

@@ -1,5 +1,6 @@
 package dev.parley.coordination.process;
 
+import dev.parley.store.data.Limits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -13,18 +14,32 @@ public interface ProcessHost extends AutoCloseable {
     /** Largest state an instance may hand over. */
     int HANDOVER_BYTES_MAX = 256 * 1024;
 
+    /** An instance that has run for this long has recovered from earlier failures. */
+    Duration STABLE_AFTER = Duration.ofSeconds(10);
+
+    /** What this node can run, as {@link Requirements} names it. */
+    List<String> abilities();
+
     /**
      * Runs an instance; what becomes of it goes to the listener. The same name and token once more: nothing happens. A name
      * that still runs with an earlier token must have been stopped before.
      */
     void start(Assignment assignment, Effects effects);
 
+    /** As {@link #start}, for the successor of a failed instance. It gets no restart before it has run for {@link #STABLE_AFTER}. */
+    void retry(Assignment assignment, Effects effects);
+
     /**
      * Stops an instance, also one that waits to be started again: asks, waits as long as its assignment says, kills. Of an
      * instance that is not here: {@link Stopped#nothing}. Never completes exceptionally. Asked again while it stops: the same
      * answer.
      */
-    CompletionStage<Stop> stop(String name, long token);
+    default CompletionStage<Stop> stop(String name, long token) {
+        return stop(name, token, Duration.ofMillis(Limits.PROCESS_MILLIS_MAX));
+    }
+
+    /** The same with a limit on the assignment's timeout, which also shortens a stop that is under way. */
+    CompletionStage<Stop> stop(String name, long token, Duration atMost);
 
     /** Calls {@link RunningProcess#quiesce}. Returns true if no instance of this process is running here. */
     boolean quiesce(String name);
@@ -39,7 +54,7 @@ public interface ProcessHost extends AutoCloseable {
      * Stops everything, side by side, what is being stopped already in less time, too; returns when nothing runs or the time
      * is over. Kills are sent within that time; the wait for them to take effect counts only time in which this node was running.
      *
-     * @return those of the stopped instances that still run
+     * @return those of the stopped instances that still {@linkplain Kind#runsInNode run inside the node}
      */
     List<Held> stopAll(Duration within);
 

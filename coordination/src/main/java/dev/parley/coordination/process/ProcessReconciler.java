@@ -26,7 +26,8 @@ final class ProcessReconciler {
     /** Something to do. */
     sealed interface Errand {}
 
-    record Start(Assignment assignment) implements Errand {}
+    /** @param isRetry whether it replaces a failed instance */
+    record Start(Assignment assignment, boolean isRetry) implements Errand {}
 
     /** @param told whether the cluster waits to hear that it stopped */
     record Stop(Held held, boolean told) implements Errand {}
@@ -41,7 +42,7 @@ final class ProcessReconciler {
     static List<Errand> decide(MapView view, String node, Collection<Held> held, Set<Held> over, boolean taking) {
         Map<Held, Placement> own = new HashMap<>();
         for (Placement placement : Processes.placements(view)) {
-            if (placement.node().equals(node) && !placement.stage().isOver() && placement.isNodeLive(view)) {
+            if (placement.node().equals(node) && placement.isActive(view)) {
                 own.put(new Held(placement.name(), placement.token()), placement);
             }
         }
@@ -55,7 +56,8 @@ final class ProcessReconciler {
         own.forEach((each, placement) -> {
             if (!running.contains(each) && !over.contains(each) && !names.contains(each.name())) {
                 Optional<Process> process = wanted(view, placement).filter(found -> taking);
-                errands.add(process.<Errand>map(found -> new Start(assignment(view, found, placement)))
+                errands.add(process.<Errand>map(
+                                found -> new Start(assignment(view, found, placement), placement.failures() > 0))
                         .orElseGet(() -> new Release(each)));
             }
         });

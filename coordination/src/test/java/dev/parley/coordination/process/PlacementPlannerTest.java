@@ -30,9 +30,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -49,7 +51,7 @@ final class PlacementPlannerTest {
 
     @BeforeEach
     void lead() {
-        node.replica().seekLeadership(true);
+        node.useNewestFormat();
         Awaitility.await().atMost(PATIENCE).until(() -> node.replica().status().leader());
         epoch = node.replica().status().epoch();
     }
@@ -71,6 +73,11 @@ final class PlacementPlannerTest {
     }
 
     private void enter(int number, String... labels) {
+        enterUnannounced(number, labels);
+        TestProcesses.announce(node, "n" + number, "kind:k", "kind:cron");
+    }
+
+    private void enterUnannounced(int number, String... labels) {
         submit(new MemberCommand.RegisterMember(
                 "n" + number, new UUID(3, number), "http://n" + number, EntryCodec.FORMAT_LEVEL));
         submit(new LivenessCommand.Enter(
@@ -328,5 +335,57 @@ final class PlacementPlannerTest {
         assertEquals(
                 PlacementPlanner.MOVES_MAX + 1,
                 placements().stream().filter(Placement::withdrawn).count());
+    }
+
+    @Test
+    void aProcessGoesOnlyWhereItCanRunOrSaysWhyItIsPending() {
+        enterUnannounced(1);
+        TestProcesses.announce(node, "n1", "kind:cron", "command:report", "host:jobs.example:80");
+        for (int i = 0; i < 20; i++) {
+            String action = i % 2 == 0 ? "{\"command\":\"report\"}" : "{\"url\":\"http://JOBS.example/\"}";
+            submit(new ProcessCommand.PutProcess("p" + i, TestProcesses.retried(Kinds.CRON, action)));
+        }
+        place();
+        assertEquals(20, placements().size());
+        enter(2);
+        enterUnannounced(3);
+        submit(new ProcessCommand.PutProcess("q", TestProcesses.retried(Kinds.CRON, "{\"command\":\"x\"}")));
+        assertEquals(List.of(), plan());
+        assertEquals(
+                Optional.of("no node can run the process: node n1 lacks x in processes.commands; node n2 lacks x in"
+                        + " processes.commands; node n3 has not announced yet what it can run"),
+                look(view ->
+                        Requirements.whyPending(view, Processes.find(view, "q").orElseThrow())));
+    }
+
+    @Test
+    void nothingMovesWhileTheAnnouncementsOfAnUpgradeArrive() {
+        enter(1);
+        enter(2);
+        IntStream.range(0, 20).forEach(i -> put("p" + i, 1));
+        place();
+        TestProcesses.announce(node, "n2");
+        assertEquals(List.of(), plan());
+    }
+
+    @Test
+    void aFailedInstanceIsRetriedOnAnotherNodeAndStaysThere() {
+        enter(1);
+        for (int i = 0; i < 10; i++) {
+            submit(new ProcessCommand.PutProcess("p" + i, TestProcesses.retried("k", "{}")));
+        }
+        put("final", 1);
+        place();
+        placements()
+                .forEach(each ->
+                        submit(new ReportInstance(each.name(), "n1", each.token(), new Report.Failed(0, "why"))));
+        enter(2);
+        look(view -> PlacementPlanner.decide(view, epoch, Set.of(), ALL))
+                .candidates()
+                .forEach(candidate -> submit(candidate.command().orElseThrow()));
+
+        IntStream.range(0, 10).forEach(i -> assertEquals(List.of("n2"), nodesOf("p" + i)));
+        assertEquals(State.FAILED, state("final"));
+        assertEquals(List.of(), plan());
     }
 }

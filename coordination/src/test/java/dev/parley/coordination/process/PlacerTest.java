@@ -72,12 +72,14 @@ final class PlacerTest {
     void aRestartThatComesDuringThePauseBetweenTwoLooksIsSeen() throws InterruptedException {
         SynchronousQueue<Command> duringPause = new SynchronousQueue<>();
         try (SingleNode node = SingleNode.start();
-                Placer placer = new Placer(new Paused(node.replica(), duringPause), view -> Set.of())) {
-            node.replica().seekLeadership(true);
+                Placer placer =
+                        new Placer(new Paused(node.replica(), duringPause), view -> Set.of(), System::nanoTime)) {
+            node.useNewestFormat();
             await().atMost(PATIENCE).until(() -> node.replica().status().leader());
             submit(
                     node,
                     new LivenessCommand.Enter("n1", new UUID(1, 1), "1", List.of(), 1, LivenessCommand.Origin.NONE));
+            TestProcesses.announce(node, "n1", "kind:k");
             submit(node, new ProcessCommand.PutProcess("p", specification()));
             placer.start();
             Placement first = awaitPlaced(node, 0);

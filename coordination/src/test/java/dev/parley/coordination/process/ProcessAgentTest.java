@@ -66,7 +66,7 @@ final class ProcessAgentTest {
     private final Set<String> halts = ConcurrentHashMap.newKeySet();
     private final ProcessAgent agent =
             new ProcessAgent("n1", node.replica(), () -> Duration.ofSeconds(1), System::nanoTime, halts::add);
-    private final Placer placer = new Placer(node.replica(), view -> Set.of());
+    private final Placer placer = new Placer(node.replica(), view -> Set.of(), System::nanoTime);
     private final Host host = new Host();
 
     /** Runs nothing, and says that it does. */
@@ -91,7 +91,17 @@ final class ProcessAgentTest {
         }
 
         @Override
-        public CompletionStage<Stop> stop(String name, long token) {
+        public void retry(Assignment assignment, Effects effects) {
+            start(assignment, effects);
+        }
+
+        @Override
+        public List<String> abilities() {
+            return List.of("kind:k");
+        }
+
+        @Override
+        public CompletionStage<Stop> stop(String name, long token, Duration atMost) {
             running.remove(name);
             return CompletableFuture.completedStage(new Stopped(Optional.of(new byte[] {7})));
         }

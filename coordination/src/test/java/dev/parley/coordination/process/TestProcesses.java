@@ -3,7 +3,13 @@ package dev.parley.coordination.process;
 import dev.parley.coordination.outgoing.AddressRule;
 import dev.parley.coordination.outgoing.OutgoingPost;
 import dev.parley.coordination.process.Assignment.Intensity;
+import dev.parley.store.command.PlacementCommand;
+import dev.parley.store.command.ProcessSpecification;
 import dev.parley.store.command.RestartPolicy;
+import dev.parley.store.command.Submission;
+import dev.parley.store.replica.SingleNode;
+import dev.parley.store.storage.StateView;
+import dev.parley.store.view.LiveMembers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -111,5 +117,31 @@ public final class TestProcesses {
                 return Set.of(kind.name());
             }
         };
+    }
+
+    static void announce(SingleNode cluster, String node, String... abilities) {
+        try (StateView view = cluster.replica().view().orElseThrow()) {
+            long memberEpoch = LiveMembers.find(view, node).orElseThrow().memberEpoch();
+            var command = new PlacementCommand.AnnounceAbilities(node, memberEpoch, List.of(abilities));
+            cluster.replica().submit(Submission.of(command), Duration.ofMinutes(1));
+        }
+    }
+
+    /** A permanent singleton that hands over its state, gets no restart on its node, and is retried by the cluster. */
+    static ProcessSpecification retried(String kind, String json) {
+        return new ProcessSpecification(
+                kind,
+                json,
+                RestartPolicy.PERMANENT,
+                0,
+                1_000,
+                1,
+                List.of(),
+                true,
+                60_000,
+                60_000,
+                List.of(),
+                Map.of(),
+                ProcessSpecification.OnLimit.RETRY);
     }
 }

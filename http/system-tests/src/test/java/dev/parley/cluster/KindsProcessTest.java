@@ -176,7 +176,8 @@ final class KindsProcessTest {
         ParleyProcess.await("it is started again", () -> service.calls("start").size() == 2);
         ParleyProcess.await(
                 "that is known", () -> process(3, "called").path("restarts").asInt() == 1);
-        awaitState("called", "running");
+        JsonNode second = awaitState("called", "running");
+        assertTrue(second.path("token").asLong() > first.path("token").asLong(), second::toString);
         assertEquals(202, send("POST", 3, "/v1/processes/called:migrate", "").statusCode());
         ParleyProcess.await(
                 "it is started elsewhere", () -> service.calls("start").size() == 3);
@@ -185,7 +186,7 @@ final class KindsProcessTest {
         assertTrue(!moved.path("node").equals(first.path("node")), moved::toString);
         String state =
                 new String(Base64.getDecoder().decode(moved.path("state_base64").asText()), StandardCharsets.UTF_8);
-        assertEquals(first.path("token").asText(), state, "what the former instance handed over");
+        assertEquals(second.path("token").asText(), state, "what the former instance handed over");
         assertEquals(204, send("DELETE", 1, "/v1/processes/called", "").statusCode());
     }
 

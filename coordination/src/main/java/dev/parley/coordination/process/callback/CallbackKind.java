@@ -3,13 +3,17 @@ package dev.parley.coordination.process.callback;
 import dev.parley.coordination.process.Assignment;
 import dev.parley.coordination.process.Effects;
 import dev.parley.coordination.process.Kind;
+import dev.parley.coordination.process.Requirements;
 import dev.parley.coordination.process.RunningProcess;
 import dev.parley.coordination.process.callback.Calls.Reply;
 import dev.parley.coordination.process.kind.ArgumentReader;
+import dev.parley.store.command.WorkerCommand;
+import dev.parley.store.view.Workers.Worker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongPredicate;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -22,20 +26,18 @@ public final class CallbackKind implements Kind {
     private static final long TIMEOUT_MIN_MILLIS = 100;
     private static final long TIMEOUT_MAX_MILLIS = 60_000;
     private static final Duration LOOK_AGAIN = Duration.ofMillis(50);
+    private static final Duration ORPHANS_STOP_WITHIN = Duration.ofMillis(500);
 
     private final Hosts hosts;
     private final Calls calls;
-    private final LongPredicate leaseLives;
+    private final WorkerLog log;
     private final LongSupplier nanos;
 
-    /**
-     * @param leaseLives whether a lease of this id is there, as far as this node knows; true while it knows nothing
-     * @param nanos monotonic
-     */
-    public CallbackKind(Hosts hosts, Calls calls, LongPredicate leaseLives, LongSupplier nanos) {
+    /** @param nanos monotonic */
+    public CallbackKind(Hosts hosts, Calls calls, WorkerLog log, LongSupplier nanos) {
         this.hosts = hosts;
         this.calls = calls;
-        this.leaseLives = leaseLives;
+        this.log = log;
         this.nanos = nanos;
     }
 
@@ -55,6 +57,16 @@ public final class CallbackKind implements Kind {
     }
 
     @Override
+    public List<String> abilities() {
+        return hosts.allowed().stream().map(Requirements::hostAbility).toList();
+    }
+
+    @Override
+    public boolean runsInNode() {
+        return false;
+    }
+
+    @Override
     public List<Fault> faults(String argumentsJson) {
         return wanted(argumentsJson).faults();
     }
@@ -66,32 +78,57 @@ public final class CallbackKind implements Kind {
             throw new StartFault(wanted.faults().getFirst().field() + " "
                     + wanted.faults().getFirst().rule());
         }
-        long lease;
+        stopOrphans(assignment.name());
+        long token = log.begin(assignment, wanted.url());
+        if (token != assignment.token()) {
+            output.line("parley", "starting the service with the new token " + token);
+        }
+        String stop = Message.stop(assignment.name(), token, assignment.node());
+        Reply reply = calls.post(wanted.url(), Message.start(assignment, token), wanted.timeout());
         try {
-            lease = lease(calls.post(wanted.url(), Message.of("start", assignment), wanted.timeout()));
-            awaitLease(lease, wanted.timeout());
+            var worker = new WorkerCommand.RecordWorkerLease(assignment.name(), token, wanted.url(), lease(reply));
+            CompletableFuture<Boolean> recorded = log.write(worker);
+            awaitLease(worker.lease(), wanted.timeout());
+            var service = new CalledService(wanted.url(), wanted.timeout(), stop, calls, nanos, output);
+            service.watch(log, worker, recorded);
+            return service;
         } catch (StartFault failure) {
-            takeBack(wanted, assignment);
+            if (Message.refusesStart(reply)) {
+                // If this write is lost, the service merely gets needless stop requests.
+                var unused = log.write(new WorkerCommand.ForgetWorker(assignment.name(), token));
+            }
+            takeBack(wanted, stop);
             throw failure;
         }
-        var service = new CalledService(wanted.url(), wanted.timeout(), lease, assignment, calls, nanos, output);
-        service.begin(leaseLives);
-        return service;
+    }
+
+    /** A responsive service sees the stop before the next start. One that hangs delays the failover only briefly. */
+    private void stopOrphans(String name) {
+        CompletableFuture<?>[] stops = log.orphans(name).stream()
+                .map(worker -> CompletableFuture.supplyAsync(() -> askToStop(worker), Thread::startVirtualThread))
+                .toArray(CompletableFuture[]::new);
+        CompletableFuture.allOf(stops)
+                .completeOnTimeout(null, ORPHANS_STOP_WITHIN.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+    }
+
+    /** Sends one stop request, if this node may call the worker's host. Returns whether the service confirmed it. */
+    boolean askToStop(Worker worker) {
+        String stop = Message.stop(worker.name(), worker.token(), worker.node());
+        return hosts.refusal(worker.url()).isEmpty()
+                && Message.confirmsStop(calls.post(worker.url(), stop, Duration.ofMillis(TIMEOUT_MILLIS)));
     }
 
     private static long lease(Reply reply) {
         return switch (reply) {
-            case Reply.Nothing(String why) -> throw new StartFault("the service did not respond: " + why);
-            case Reply.Answered answer ->
-                Message.lease(answer)
-                        .orElseThrow(() -> new StartFault("the service responded with status " + answer.status()
-                                + (answer.isGood() ? " but returned no lease" : "")));
+            case Reply.Nothing nothing -> throw new StartFault("the service did not respond: " + nothing.why());
+            case Reply.Answered answer -> Message.lease(answer);
         };
     }
 
     /** It may have started all the same. Done before the next start, so that the two cannot change places. */
-    private void takeBack(Wanted wanted, Assignment assignment) {
-        Runnable stop = () -> calls.post(wanted.url(), Message.of("stop", assignment), wanted.timeout());
+    private void takeBack(Wanted wanted, String request) {
+        Runnable stop = () -> calls.post(wanted.url(), request, wanted.timeout());
         if (Thread.currentThread().isInterrupted()) {
             Thread.ofVirtual().start(stop); // there is no next start here
         } else {
@@ -102,7 +139,7 @@ public final class CallbackKind implements Kind {
     /** This node may not have heard yet of a lease that another has just granted. */
     private void awaitLease(long lease, Duration atMost) {
         long until = nanos.getAsLong() + atMost.toNanos();
-        while (!leaseLives.test(lease)) {
+        while (!log.isLeaseLive(lease)) {
             if (nanos.getAsLong() - until >= 0 || !Pauses.pause(LOOK_AGAIN)) {
                 throw new StartFault("lease " + lease + " does not exist");
             }

@@ -23,8 +23,8 @@ public record Calls(OutgoingPost outgoing) {
             }
         }
 
-        /** No answer; whether the service has done anything is not known. */
-        record Nothing(String why) implements Reply {}
+        /** @param connected whether the request may have reached the service */
+        record Nothing(String why, boolean connected) implements Reply {}
     }
 
     /** Blocks, at most as long as {@code within}; less when the thread is interrupted. */
@@ -39,17 +39,19 @@ public record Calls(OutgoingPost outgoing) {
                     new OutgoingPost.Patience(ANSWER_BYTES_MAX, patience));
             return new Reply.Answered(answer.status(), answer.body());
         } catch (IllegalArgumentException malformed) {
-            return new Reply.Nothing("the URL is invalid");
+            return new Reply.Nothing("the URL is invalid", false);
         } catch (TimeoutException silence) {
-            return new Reply.Nothing("no response within " + within.toMillis() + " ms");
+            return new Reply.Nothing("no response within " + within.toMillis() + " ms", true);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            return new Reply.Nothing("interrupted");
+            return new Reply.Nothing("interrupted", true);
         } catch (ConnectionFailure failure) {
-            return new Reply.Nothing(String.valueOf(failure.getMessage()));
+            return new Reply.Nothing(String.valueOf(failure.getMessage()), false);
         } catch (IOException failure) {
-            return new Reply.Nothing(failure.getClass().getSimpleName()
-                    + (failure.getMessage() == null ? "" : ": " + failure.getMessage()));
+            return new Reply.Nothing(
+                    failure.getClass().getSimpleName()
+                            + (failure.getMessage() == null ? "" : ": " + failure.getMessage()),
+                    true);
         }
     }
 }

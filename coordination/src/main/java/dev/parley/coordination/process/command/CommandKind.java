@@ -3,6 +3,7 @@ package dev.parley.coordination.process.command;
 import dev.parley.coordination.process.Assignment;
 import dev.parley.coordination.process.Effects;
 import dev.parley.coordination.process.Kind;
+import dev.parley.coordination.process.Requirements;
 import dev.parley.coordination.process.RunningProcess;
 import dev.parley.coordination.process.kind.ArgumentReader;
 import java.util.List;
@@ -49,6 +50,16 @@ public final class CommandKind implements Kind {
     @Override
     public String name() {
         return "command";
+    }
+
+    @Override
+    public List<String> abilities() {
+        return commands.keySet().stream().map(Requirements::commandAbility).toList();
+    }
+
+    @Override
+    public boolean runsInNode() {
+        return false;
     }
 
     @Override

@@ -70,7 +70,8 @@ public record Actions(Hosts hosts, Calls calls, Map<String, AllowedCommand> comm
                 answer.isGood()
                         ? new Result.Done("status " + answer.status())
                         : new Result.Failed("status " + answer.status());
-            case Reply.Nothing(String why) -> instance.isStopping() ? new Result.CutShort() : new Result.Failed(why);
+            case Reply.Nothing(String why, boolean connected) ->
+                instance.isStopping() ? new Result.CutShort() : new Result.Failed(why);
         };
     }
 

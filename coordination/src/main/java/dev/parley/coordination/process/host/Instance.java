@@ -38,7 +38,11 @@ final class Instance {
     private volatile Optional<RunningProcess> current = Optional.empty();
     private volatile boolean killed;
 
-    Instance(Assignment assignment, Effects effects, Kind.LogSink output, HostEnvironment around) {
+    /** Whether it replaces a failed instance and has not had a stable run yet. Only the instance's thread uses this. */
+    private boolean onProbation;
+
+    Instance(Assignment assignment, Effects effects, Kind.LogSink output, HostEnvironment around, boolean onProbation) {
+        this.onProbation = onProbation;
         this.assignment = assignment;
         this.effects = effects;
         this.output = output;
@@ -58,9 +62,13 @@ final class Instance {
         return current.map(RunningProcess::quiesce).orElse(true);
     }
 
+    boolean runsInNode() {
+        return around.kinds().named(assignment.kind()).filter(Kind::runsInNode).isPresent();
+    }
+
     /** Any thread. */
-    CompletionStage<Stop> stop() {
-        return stop(assignment.stopTimeout());
+    CompletionStage<Stop> stopWithinTimeout(Duration atMost) {
+        return stop(atMost.compareTo(assignment.stopTimeout()) < 0 ? atMost : assignment.stopTimeout());
     }
 
     /** Any thread. The shortest time that was ever given counts. */
@@ -99,6 +107,8 @@ final class Instance {
                     case End.ByRequest(Stop stop) -> how = stop;
                     case End.ByItself(InstanceExit exit) -> {
                         switch (restarts.ended(exit, around.nanos().getAsLong())) {
+                            case Restarts.Next.Again again
+                            when onProbation -> last = Optional.of(new ProcessHost.Failed(0, reason(exit)));
                             case Restarts.Next.Again(Duration pause, Restarts then) -> {
                                 restarts = then;
                                 tell(new ProcessHost.Ended(then.total(), reason(exit)));
@@ -176,9 +186,11 @@ final class Instance {
         exit.whenComplete((how, failure) -> LockSupport.unpark(thread));
         current = Optional.of(running);
         tell(new ProcessHost.Running(restarts));
+        long began = around.nanos().getAsLong();
         while (!exit.isDone() && !isStopping()) {
             parkAtMost(Long.MAX_VALUE);
         }
+        onProbation &= around.nanos().getAsLong() - began < ProcessHost.STABLE_AFTER.toNanos();
         return exit.isDone() && !killed ? new End.ByItself(exitOf(exit)) : new End.ByRequest(stop(running, exit));
     }
 
@@ -237,8 +249,12 @@ final class Instance {
 
     /** The last resort is the shell's. Whatever it does, this instance is here as long as something of it runs. */
     private void hang(String why, CompletableFuture<?> gone) {
-        stopped.complete(new ProcessHost.Hanging());
-        around.hangs().accept("process " + assignment.name() + " cannot be stopped: " + why);
+        if (runsInNode()) {
+            stopped.complete(new ProcessHost.Hanging());
+            around.hangs().accept("process " + assignment.name() + " cannot be stopped: " + why);
+        } else {
+            output.line("parley", why + "; waiting for it to end");
+        }
         while (!gone.isDone()) {
             parkAtMost(Long.MAX_VALUE);
         }

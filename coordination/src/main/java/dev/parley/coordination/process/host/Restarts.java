@@ -2,6 +2,7 @@ package dev.parley.coordination.process.host;
 
 import dev.parley.coordination.process.Assignment.Intensity;
 import dev.parley.coordination.process.InstanceExit;
+import dev.parley.coordination.process.ProcessHost;
 import dev.parley.store.command.RestartPolicy;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ import java.util.List;
 public record Restarts(
         RestartPolicy policy, Intensity limit, List<Long> recentNanos, int total, int streak, long startNanos) {
     /** A run of this length, or of the limit's window if that is longer, ends a streak. */
-    static final Duration STABLE_AFTER = Duration.ofSeconds(10);
+    static final Duration STABLE_AFTER = ProcessHost.STABLE_AFTER;
 
     static final Duration FIRST_PAUSE = Duration.ofMillis(100);
     static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);

@@ -4,7 +4,9 @@ import dev.parley.coordination.process.Assignment;
 import dev.parley.coordination.process.Effects;
 import dev.parley.coordination.process.Kinds;
 import dev.parley.coordination.process.ProcessHost;
+import dev.parley.coordination.process.Requirements;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One for one: each instance is started, watched and started again by a thread of its own, by its own limit, so a crash of
- * one touches no other. Something that cannot even be killed is the shell's business: it is asked to end the node, because
- * the cluster must be able to rely on the end of what it places elsewhere.
+ * one touches no other. If code inside this JVM ignores its kill, the node is asked to halt, because the cluster must be able to rely on
+ * the end of what it places elsewhere. Halting would not end a program or a remote service, so the supervisor just waits for those.
  */
 public final class Supervisor implements ProcessHost {
     private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
@@ -75,13 +77,32 @@ public final class Supervisor implements ProcessHost {
         }
     }
 
+    @Override
+    public List<String> abilities() {
+        List<String> abilities = new ArrayList<>();
+        for (String name : around.kinds().names()) {
+            abilities.add(Requirements.kindAbility(name));
+            around.kinds().named(name).ifPresent(kind -> abilities.addAll(kind.abilities()));
+        }
+        return abilities;
+    }
+
     /** @throws IllegalStateException when the name runs with another token, or after the close */
     @Override
     public void start(Assignment assignment, Effects effects) {
+        launch(assignment, effects, false);
+    }
+
+    @Override
+    public void retry(Assignment assignment, Effects effects) {
+        launch(assignment, effects, true);
+    }
+
+    private void launch(Assignment assignment, Effects effects, boolean onProbation) {
         if (closed.get()) {
             throw new IllegalStateException("the supervisor is closed");
         }
-        var started = new Instance(assignment, effects, outputs.sink(assignment.name()), around);
+        var started = new Instance(assignment, effects, outputs.sink(assignment.name()), around, onProbation);
         Instance running = instances.putIfAbsent(assignment.name(), started);
         if (running == null) {
             started.begin();
@@ -93,11 +114,11 @@ public final class Supervisor implements ProcessHost {
     }
 
     @Override
-    public CompletionStage<Stop> stop(String name, long token) {
+    public CompletionStage<Stop> stop(String name, long token, Duration atMost) {
         Instance instance = instances.get(name);
         return instance == null || instance.held().token() != token
                 ? CompletableFuture.completedStage(Stopped.nothing())
-                : instance.stop();
+                : instance.stopWithinTimeout(atMost);
     }
 
     @Override
@@ -136,7 +157,7 @@ public final class Supervisor implements ProcessHost {
             stopping.forEach(Instance::killNow);
             awaitExits(stopping, stopped, toKill);
         }
-        return stillRunning(stopping);
+        return stillRunning(stopping.stream().filter(Instance::runsInNode).toList());
     }
 
     /** Leaves out instances that were started in the meantime: nobody asked those to stop. */

@@ -3,6 +3,7 @@ package dev.parley.coordination.process.kind;
 import dev.parley.coordination.process.Assignment;
 import dev.parley.coordination.process.Effects;
 import dev.parley.coordination.process.Kind;
+import dev.parley.coordination.process.Kinds;
 import dev.parley.coordination.process.RunningProcess;
 import java.util.List;
 
@@ -12,6 +13,12 @@ final class JavaKind implements Kind {
 
     JavaKind(ProcessFactory factory) {
         this.factory = factory;
+    }
+
+    /** A cron job only waits for a program or a service. */
+    @Override
+    public boolean runsInNode() {
+        return !name().equals(Kinds.CRON);
     }
 
     @Override

@@ -15,14 +15,21 @@ import dev.parley.coordination.process.TestProcesses;
 import dev.parley.coordination.process.TestService;
 import dev.parley.coordination.process.TestService.Answer;
 import dev.parley.store.command.RestartPolicy;
+import dev.parley.store.command.WorkerCommand;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.view.Workers.Worker;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +43,8 @@ class CallbackKindTest {
 
     private void serve(Function<String, Answer> answers) {
         service = new TestService(answers);
-        kind = new CallbackKind(new Hosts(List.of(service.host())), calls, leases::contains, System::nanoTime);
+        kind = new CallbackKind(
+                new Hosts(List.of(service.host())), calls, new UnrecordedWorkers(leases::contains), System::nanoTime);
     }
 
     @AfterEach
@@ -100,7 +108,10 @@ class CallbackKindTest {
         AtomicInteger asked = new AtomicInteger();
         serve(body -> Answer.of(200, "{\"lease\":\"12\"}"));
         kind = new CallbackKind(
-                new Hosts(List.of(service.host())), calls, lease -> asked.incrementAndGet() > 3, System::nanoTime);
+                new Hosts(List.of(service.host())),
+                calls,
+                new UnrecordedWorkers(lease -> asked.incrementAndGet() > 3),
+                System::nanoTime);
         RunningProcess process = start(30_000);
         assertTrue(asked.get() > 3);
         process.kill();
@@ -110,7 +121,7 @@ class CallbackKindTest {
     void withoutALeaseOrAGoodAnswerItHasNotStarted() {
         serve(body -> Answer.of(200, "{\"lease\":\"never granted\"}"));
         assertEquals(
-                "the service responded with status 200 but returned no lease",
+                "the service responded with status 200, but the field \"lease\" is not the id of a lease",
                 assertThrows(StartFault.class, () -> start(30_000)).getMessage());
         assertTrue(service.told().getLast().contains("stop"), "it may have started all the same");
         service.close();
@@ -157,7 +168,7 @@ class CallbackKindTest {
         kind = new CallbackKind(
                 new Hosts(List.of("a.example:8080", "b.example", "169.254.169.254")),
                 calls,
-                lease -> true,
+                new UnrecordedWorkers(lease -> true),
                 System::nanoTime);
         assertEquals(List.of(), faults("http://a.example:8080/x"));
         assertEquals(List.of(), faults("https://B.example/"));
@@ -211,5 +222,56 @@ class CallbackKindTest {
         serve(body -> Answer.of(200, "x".repeat(Calls.ANSWER_BYTES_MAX + 100)));
         Calls.Reply.Answered answer = (Calls.Reply.Answered) calls.post(service.url(), "{}", LONG);
         assertEquals(Calls.ANSWER_BYTES_MAX, answer.body().length);
+    }
+
+    @Test
+    void aMalformedResponseIsExplained() {
+        Map.of(
+                        "",
+                        "is empty",
+                        "<html>",
+                        "is not a JSON object",
+                        "{\"id\":1}",
+                        "has no field",
+                        "{\"lease\":1e999}",
+                        "is not the id",
+                        "{\"lease\":0}",
+                        "is not the id",
+                        " ".repeat(Calls.ANSWER_BYTES_MAX),
+                        "exceeds")
+                .forEach((body, cause) -> {
+                    var answer = new Calls.Reply.Answered(200, Bytes.utf8(body).toArray());
+                    String message = assertThrows(StartFault.class, () -> Message.lease(answer))
+                            .getMessage();
+                    assertTrue(message.contains(cause), message);
+                });
+        List<String> lines = new ArrayList<>();
+        var stopped = new Calls.Reply.Answered(
+                200, Bytes.utf8("{\"state_base64\":\"!\"}").toArray());
+        assertTrue(Message.state(stopped, (stream, line) -> lines.add(line)).isEmpty());
+        assertTrue(lines.getFirst().contains("Base64"));
+    }
+
+    /** As in a cluster whose upgrade has not finished. */
+    private record UnrecordedWorkers(LongPredicate leases) implements WorkerLog {
+        @Override
+        public long begin(Assignment assignment, String url) {
+            return assignment.token();
+        }
+
+        @Override
+        public List<Worker> orphans(String name) {
+            return List.of();
+        }
+
+        @Override
+        public CompletableFuture<Boolean> write(WorkerCommand command) {
+            return CompletableFuture.completedFuture(false);
+        }
+
+        @Override
+        public boolean isLeaseLive(long lease) {
+            return leases.test(lease);
+        }
     }
 }

@@ -233,6 +233,33 @@ class SupervisorTest {
     }
 
     @Test
+    void aProgramThatOutlastsItsKillDoesNotHaltTheNode() throws Exception {
+        kind.deaf = true;
+        kind.immortal = true;
+        kind.external = true;
+        supervisor.start(hurried("slow"), TestProcesses.NO_EFFECTS);
+        ScriptedProcess slow = kind.next();
+        awaitChanges("slow", new Starting(0), new Running(0));
+        List<String> lines = new CopyOnWriteArrayList<>();
+        AutoCloseable following = supervisor.follow("slow", 100, line -> lines.add(line.text()));
+
+        assertEquals(List.of(), supervisor.stopAll(AT_ONCE));
+        await().atMost(LONG).until(() -> lines.stream().anyMatch(line -> line.endsWith("waiting for it to end")));
+        following.close();
+        CompletionStage<Stop> stop = supervisor.stop("slow", 7);
+        slow.exit.complete(new InstanceExit.Finished());
+        assertEquals(new Killed(), get(stop));
+        assertEquals(List.of(), halts);
+    }
+
+    @Test
+    void aRetryThatCrashesAtOnceGetsNoRestart() {
+        kind.crashAtOnce = true;
+        supervisor.retry(assignment("a", RestartPolicy.PERMANENT, 5), TestProcesses.NO_EFFECTS);
+        awaitChanges("a", new Starting(0), new Running(0), new Failed(0, "crashed"));
+    }
+
+    @Test
     void timeInWhichTheNodeDidNotRunDoesNotMakeAProcessHang() {
         kind.deaf = true;
         kind.immortal = true;
@@ -381,7 +408,13 @@ class SupervisorTest {
         private volatile boolean hangInStart;
         private volatile boolean deaf;
         private volatile boolean immortal;
+        private volatile boolean external;
         private volatile int starts;
+
+        @Override
+        public boolean runsInNode() {
+            return !external;
+        }
 
         ScriptedProcess next() {
             try {

@@ -30,6 +30,9 @@ public final class Node implements AutoCloseable {
     /** What requests get at least that came just before the port closed. */
     private static final Duration LAST_REQUESTS = Duration.ofSeconds(2);
 
+    private static final Duration STOP_WITHIN = Duration.ofMillis(9_500);
+    private static final Duration STOP_AFTER_PROCESSES_WITHIN = Duration.ofMillis(4_500);
+
     private final Parts parts;
     private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -137,9 +140,15 @@ public final class Node implements AutoCloseable {
         return false;
     }
 
+    /** How long {@link #close} may take if it begins now. A node that takes longer is stuck. */
+    public Duration timeToStop() {
+        Duration withProcesses = parts.processes().timeToStop().plus(STOP_AFTER_PROCESSES_WITHIN);
+        return withProcesses.compareTo(STOP_WITHIN) > 0 ? withProcesses : STOP_WITHIN;
+    }
+
     /**
      * Not ready from the first moment on; the port closes after the delay that is configured; requests under way end, then everything
-     * closes. Takes at most 10 seconds. May be called twice.
+     * closes. Takes at most {@link #timeToStop}. May be called twice.
      */
     @Override
     public void close() {
@@ -156,7 +165,8 @@ public final class Node implements AutoCloseable {
         parts.runtime().stop().of(parts.stopDelay().minusNanos(delayed));
         parts.monitor().close();
         parts.runtime().replica().close();
-        Duration rest = ParleyHttp.STOP_PATIENCE.minus(parts.stopDelay());
+        Duration rest = ParleyHttp.STOP_PATIENCE.minusNanos(
+                Math.max(parts.stopDelay().toNanos(), delayed - STOP_AFTER_PROCESSES_WITHIN.toNanos()));
         parts.http().close(rest.compareTo(LAST_REQUESTS) > 0 ? rest : LAST_REQUESTS);
         parts.auditRoots().end();
         parts.runtime().stop().end();

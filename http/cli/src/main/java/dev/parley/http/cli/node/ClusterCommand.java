@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
                 + " followed by \"ready\". A node that dies is reported but not restarted. Use the same --data"
                 + " again to restart the cluster with its data.")
 public final class ClusterCommand extends BaseCommand implements Runnable {
-    private static final Duration STOP_WITHIN = Duration.ofSeconds(10);
+    private static final Duration STOP_WITHIN = Duration.ofSeconds(15);
     private static final int NODES_MAX = 9;
     private static final int PORT_MIN = 1024;
 

@@ -26,10 +26,9 @@ import java.util.function.Supplier;
 
 /**
  * A node as the whole business of this process: it ends with a signal, or with the parent that holds the other end of
- * standard input, within 10 seconds either way.
+ * standard input, within {@link Node#timeToStop} either way.
  */
 final class RunningNode {
-    private static final Duration STOP_WITHIN = Duration.ofMillis(9_500);
 
     /** What a person may have to wait for without a word. */
     private static final Duration TELL_AFTER = Duration.ofSeconds(5);
@@ -182,9 +181,10 @@ final class RunningNode {
 
     private void stop() {
         stopping = true;
+        Duration timeout = node.timeToStop();
         Thread.ofPlatform().daemon().name("stop-watch").start(() -> {
             try {
-                stopped.get(STOP_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
+                stopped.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
             } catch (TimeoutException late) {
                 Runtime.getRuntime().halt(ExitCode.INTERNAL);
             } catch (InterruptedException | ExecutionException nobodyDoesThat) {

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param guardTimeout how long this node may stand still before the guards of its programs kill them, with the session that is
  *     configured
  * @param sessionTimeout that is configured
+ * @param shutdownTimeout how long processes may take to stop when the node shuts down
  * @param callbackHosts {@code host} or {@code host:port} that may be called
  * @param outputFileBytesMax of what a process says
  */
@@ -20,6 +21,7 @@ public record ProcessSettings(
         Optional<String> user,
         Duration guardTimeout,
         Duration sessionTimeout,
+        Duration shutdownTimeout,
         List<String> callbackHosts,
         long outputFileBytesMax,
         int outputFilesMax) {
@@ -61,6 +63,7 @@ public record ProcessSettings(
                 sources.text(Setting.PROCESSES_USER),
                 patience,
                 sessionTimeout,
+                sources.duration(Setting.PROCESSES_SHUTDOWN_TIMEOUT, Duration.ofSeconds(1), Duration.ofHours(1)),
                 sources.list(Setting.PROCESSES_CALLBACK_HOSTS),
                 sources.bytes(Setting.PROCESSES_OUTPUT_FILE_BYTES_MAX, 1 << 10, 1 << 30),
                 files);

@@ -435,6 +435,12 @@ public enum Setting {
             "How long this node may be unresponsive before its programs are killed by their guard"
                     + " processes. Must be at least 100ms and less than half of zookeeper.session-timeout."
                     + " Default: a third of the session timeout."),
+    PROCESSES_SHUTDOWN_TIMEOUT(
+            "processes.shutdown-timeout",
+            SettingType.DURATION,
+            "10s",
+            "How long processes may take to stop after the node receives SIGTERM, from 1s to 1h. Each process gets"
+                    + " its stop_timeout, up to this limit. Allow the node 5s more than this before it is killed."),
     PROCESSES_CALLBACK_HOSTS(
             "processes.callback-hosts",
             SettingType.HOSTS,

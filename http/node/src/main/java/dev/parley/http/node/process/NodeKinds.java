@@ -5,6 +5,7 @@ import dev.parley.coordination.process.Kinds;
 import dev.parley.coordination.process.callback.CallbackKind;
 import dev.parley.coordination.process.callback.Calls;
 import dev.parley.coordination.process.callback.Hosts;
+import dev.parley.coordination.process.callback.ReplicaWorkerLog;
 import dev.parley.coordination.process.command.CommandKind;
 import dev.parley.coordination.process.command.Programs;
 import dev.parley.coordination.process.cron.Actions;
@@ -14,39 +15,27 @@ import dev.parley.coordination.process.kind.InstalledKinds;
 import dev.parley.http.node.config.ProcessSettings;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.store.replica.Replica;
-import dev.parley.store.storage.StateView;
-import dev.parley.store.view.Leases;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 
 /** The kinds of this node, with what its configuration lets them do. */
 final class NodeKinds implements AutoCloseable {
     private final ProcessSettings config;
     private final Programs programs;
     private final Kinds kinds;
+    private final CallbackKind callbacks;
 
     private NodeKinds(
             ProcessSettings config, Programs programs, Calls calls, Replica replica, NodeEnvironment ambient) {
         this.config = config;
         this.programs = programs;
         var hosts = new Hosts(config.callbackHosts());
+        this.callbacks = new CallbackKind(hosts, calls, new ReplicaWorkerLog(replica), ambient.nanos());
         var actions = new Actions(hosts, calls, CommandKind.byName(config.commands()), programs);
         this.kinds = InstalledKinds.with(List.of(
                 new CommandKind(config.commands(), programs),
-                new CallbackKind(hosts, calls, lease -> lives(replica, lease), ambient.nanos()),
+                callbacks,
                 InstalledKinds.of(new Cron(actions, ambient.epochMillis(), ambient.ids()))));
-    }
-
-    /** As far as this node knows; while it knows nothing, nothing is dead. */
-    private static boolean lives(Replica replica, long lease) {
-        Optional<StateView> newest = replica.view();
-        if (newest.isEmpty()) {
-            return true;
-        }
-        try (StateView view = newest.get()) {
-            return Leases.find(view, lease).isPresent();
-        }
     }
 
     static NodeKinds open(
@@ -60,6 +49,10 @@ final class NodeKinds implements AutoCloseable {
 
     Kinds kinds() {
         return kinds;
+    }
+
+    CallbackKind callbacks() {
+        return callbacks;
     }
 
     OutputConfig output(Path directory) {

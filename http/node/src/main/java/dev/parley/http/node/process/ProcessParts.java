@@ -7,6 +7,7 @@ import dev.parley.coordination.process.Kinds;
 import dev.parley.coordination.process.Placer;
 import dev.parley.coordination.process.ProcessAgent;
 import dev.parley.coordination.process.ProcessHost;
+import dev.parley.coordination.process.callback.WorkerReaper;
 import dev.parley.coordination.process.command.Programs;
 import dev.parley.coordination.process.host.Supervisor;
 import dev.parley.http.api.process.ProcessService;
@@ -35,13 +36,23 @@ public final class ProcessParts implements ProcessService, AutoCloseable {
     private final ProcessHost host;
     private final ProcessAgent agent;
     private final Placer placer;
+    private final WorkerReaper reaper;
+    private final Duration shutdownTimeout;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    private ProcessParts(NodeKinds kinds, ProcessHost host, ProcessAgent agent, Placer placer) {
+    private ProcessParts(
+            NodeKinds kinds,
+            ProcessHost host,
+            ProcessAgent agent,
+            Placer placer,
+            WorkerReaper reaper,
+            Duration shutdownTimeout) {
         this.kinds = kinds;
         this.host = host;
         this.agent = agent;
         this.placer = placer;
+        this.reaper = reaper;
+        this.shutdownTimeout = shutdownTimeout;
     }
 
     /**
@@ -73,11 +84,13 @@ public final class ProcessParts implements ProcessService, AutoCloseable {
                 ambient.nanos(),
                 ambient.epochMillis(),
                 KILL_PATIENCE,
-                halt));
-        var placer = new Placer(replica, view -> draining(view, node, board));
+                agent::hangs));
+        var placer = new Placer(replica, view -> draining(view, node, board), ambient.nanos());
+        var reaper = new WorkerReaper(node, replica, kinds.callbacks(), ambient.nanos());
         agent.start(host);
         placer.start();
-        return new ProcessParts(kinds, host, agent, placer);
+        reaper.start();
+        return new ProcessParts(kinds, host, agent, placer, reaper, config.shutdownTimeout());
     }
 
     private static Set<String> draining(MapView view, String self, StatusBoard board) {
@@ -102,13 +115,19 @@ public final class ProcessParts implements ProcessService, AutoCloseable {
         return Optional.of(host);
     }
 
+    /** How long a shutdown that begins now may wait for processes. */
+    public Duration timeToStop() {
+        return host.held().isEmpty() ? Duration.ZERO : shutdownTimeout;
+    }
+
     /** Hands on what runs here, or stops it. May be called twice. */
     @Override
     public void close() {
         if (!closed.compareAndSet(false, true)) {
             return;
         }
-        agent.close();
+        agent.shutDown(shutdownTimeout);
+        reaper.close();
         placer.close();
         kinds.close();
     }

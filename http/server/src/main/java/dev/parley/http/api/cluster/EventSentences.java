@@ -27,6 +27,7 @@ final class EventSentences {
             process_failed         The process {name} failed[ on node {node}][: {reason}]
             process_finished       The process {name} finished[ on node {node}]
             process_stopped        The process {name} stopped[ on node {node}]
+            process_worker_unconfirmed  A replaced worker of the process {name} may still be running[: {reason}]
             redistribution_begun   The cluster began to redistribute {instances}
             redistribution_ended   The cluster finished redistributing processes
             rollout_started        Roll-out {rollout} of {paths}[ by {author}][ (“{comment}”)] started

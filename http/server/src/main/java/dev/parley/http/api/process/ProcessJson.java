@@ -29,7 +29,7 @@ final class ProcessJson {
         json.name("node");
         standing.owner().ifPresentOrElse(owner -> json.text(owner.placement().node()), json::nothing);
         json.name("token");
-        standing.owner().ifPresentOrElse(owner -> json.number(owner.placement().token()), json::nothing);
+        standing.owner().ifPresentOrElse(owner -> json.number(owner.placement().fencingToken()), json::nothing);
         json.name("revision").number(standing.revision());
         json.name("restarts")
                 .number(standing.instances().stream()
@@ -88,7 +88,7 @@ final class ProcessJson {
         } else {
             json.text(placement.node());
         }
-        json.name("token").number(placement.token());
+        json.name("token").number(placement.fencingToken());
         json.name("state").text(instance.state().text());
         json.name("restarts").number(placement.restarts());
         json.name("started_at");
@@ -121,7 +121,12 @@ final class ProcessJson {
         json.name("restart").text(SpecificationBody.text(specification.restart()));
         json.name("restart_intensity").object();
         json.name("restarts").number(specification.restartsMax());
-        json.name("within").text(duration(specification.withinMillis())).end();
+        json.name("within").text(duration(specification.withinMillis()));
+        if (specification.onLimit() != ProcessSpecification.OnLimit.DEFAULT) {
+            // The default depends on the limit, so a client that edits the limit must not send it back.
+            json.name("on_limit").text(specification.isRetried() ? "retry" : "fail");
+        }
+        json.end();
         json.name("redundancy");
         if (specification.instances() == ProcessSpecification.EVERY_NODE) {
             json.text("every-node");

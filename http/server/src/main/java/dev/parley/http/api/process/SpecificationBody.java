@@ -10,6 +10,7 @@ import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.store.command.ProcessSpecification;
+import dev.parley.store.command.ProcessSpecification.OnLimit;
 import dev.parley.store.command.RestartPolicy;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.TextEncoding;
@@ -84,7 +85,7 @@ final class SpecificationBody {
 
     private static void requireKnown(JsonObject body) {
         if (body.isObject("restart_intensity")) {
-            body.object("restart_intensity").only(List.of("restarts", "within"));
+            body.object("restart_intensity").only(List.of("restarts", "within", "on_limit"));
         }
         if (body.isObject("placement")) {
             body.object("placement").only(List.of("strategy", "labels"));
@@ -111,8 +112,19 @@ final class SpecificationBody {
         String kind = kind(arguments);
         RestartPolicy restart = restart();
         JsonNode intensity = part("restart_intensity");
-        int restarts = whole(intensity, "restart_intensity/restarts", "restarts", 5, 0, Limits.RESTARTS_MAX);
-        Duration within = duration(intensity, "restart_intensity/within", "within", Duration.ofSeconds(10));
+        int restarts = whole(
+                intensity,
+                "restart_intensity/restarts",
+                "restarts",
+                ProcessSpecification.DEFAULT_RESTARTS,
+                0,
+                Limits.RESTARTS_MAX);
+        Duration within = duration(
+                intensity,
+                "restart_intensity/within",
+                "within",
+                Duration.ofMillis(ProcessSpecification.DEFAULT_WITHIN_MILLIS));
+        OnLimit onLimit = onLimit(intensity.path("on_limit"), restart);
         int instances = redundancy(singleton);
         List<String> labels = labels();
         boolean handOver = handOver(instances);
@@ -135,7 +147,8 @@ final class SpecificationBody {
                 startTimeout.toMillis(),
                 stopTimeout.toMillis(),
                 tags,
-                metadata));
+                metadata,
+                onLimit));
     }
 
     private void fault(String field, String rule) {
@@ -209,6 +222,21 @@ final class SpecificationBody {
         }
         fault("restart", "must be permanent, transient or temporary");
         return RestartPolicy.PERMANENT;
+    }
+
+    private OnLimit onLimit(JsonNode given, RestartPolicy restart) {
+        if (given.isMissingNode()) {
+            return OnLimit.DEFAULT;
+        }
+        if (given.asText().equals("fail")) {
+            return OnLimit.FAIL;
+        }
+        if (!given.asText().equals("retry")) {
+            fault("restart_intensity/on_limit", "must be retry or fail");
+        } else if (restart == RestartPolicy.TEMPORARY) {
+            fault("restart_intensity/on_limit", "must be fail for a temporary process, which is never restarted");
+        }
+        return OnLimit.RETRY;
     }
 
     static String text(RestartPolicy policy) {

@@ -274,6 +274,33 @@ final class ProcessResourceTest {
         }
     }
 
+    @Test
+    void whatFollowsTheRestartLimitIsPartOfTheSpecificationUnlessItIsTheDefault() {
+        String body = "{\"kind\":\"heartbeat\",\"arguments\":{\"key\":\"limit\"},\"restart_intensity\":{%s}}";
+        String path = "/v1/processes/limit";
+        assertEquals(201, server.send("PUT", path, body.formatted("")).status());
+        assertEquals(
+                200,
+                server.send("PUT", path, body.formatted("\"on_limit\":\"retry\""))
+                        .status());
+        assertEquals(
+                409,
+                server.send("PUT", path, body.formatted("\"on_limit\":\"fail\""))
+                        .status());
+        assertEquals(
+                422,
+                server.send("PUT", path, body.formatted("\"on_limit\":\"again\""))
+                        .status());
+        server.send("DELETE", path, "");
+        server.send("PUT", path, body.formatted("\"on_limit\":\"fail\""));
+        assertEquals(
+                "fail",
+                await("limit", "running")
+                        .at("/specification/restart_intensity/on_limit")
+                        .asText());
+        server.send("DELETE", path, "");
+    }
+
     private static HttpReply when(String method, String path, String tag) {
         String body = method.equals("PUT") ? specification("tagged", "") : "";
         return server.send(method, path, body, "If-Match: " + tag);
