@@ -16,6 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -34,8 +38,9 @@ public final class Placer implements AutoCloseable {
     private static final Duration LOOK_EVERY = Duration.ofMillis(500);
 
     /** A node that leaves changes no key, so the time until its processes heal includes this interval. */
-    private static final Duration CHECK_MEMBERS_EVERY = Duration.ofMillis(200);
+    private static final Duration CHECK_MEMBERS_EVERY = Duration.ofMillis(100);
 
+    private static final Duration PLAN_AT_LEAST_EVERY = Duration.ofSeconds(3);
     private static final Duration NAP = Duration.ofMillis(10);
     private static final Duration ASKED_WITHIN = Duration.ofSeconds(5);
     private static final int COMMANDS_MAX = 128;
@@ -48,7 +53,7 @@ public final class Placer implements AutoCloseable {
     private final AtomicInteger underWay = new AtomicInteger();
     private final AtomicBoolean missed = new AtomicBoolean();
     private Optional<Looked> looked = Optional.empty();
-    private long lookedAtRevision;
+    private CompletableFuture<Replica.Change> change = CompletableFuture.completedFuture(new Replica.Change(true, 0));
     private long nextScanNanos;
     private boolean redistributing;
     private volatile boolean closed;
@@ -95,27 +100,39 @@ public final class Placer implements AutoCloseable {
         try (StateView view = newest.get()) {
             place(view, status.epoch());
         }
-        boolean changed = replica.awaitChange(Keyspace.PROCESS, KeyRange.ALL, lookedAtRevision, CHECK_MEMBERS_EVERY);
-        if (changed) {
-            looked = Optional.empty();
-        }
+        awaitChange();
         // Changes that arrive close together share one plan.
         LockSupport.parkNanos(this, Math.max(NAP.toNanos(), nextScanNanos - nanos.getAsLong()));
     }
 
+    private void awaitChange() {
+        try {
+            change.get(CHECK_MEMBERS_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException closing) {
+            Thread.currentThread().interrupt();
+        } catch (TimeoutException | ExecutionException unchanged) {
+            // The members may have changed, or a retry may be due.
+        }
+    }
+
     private void place(StateView view, long epoch) {
-        long revision = view.position().revision();
+        if (change.isDone()) {
+            // One wait spans many looks. A new one would take all the writes that the replica has forgotten for a
+            // change.
+            looked = Optional.empty();
+            change = new CompletableFuture<>();
+            replica.awaitFirstChange(
+                    Keyspace.PROCESS, KeyRange.ALL, view.position().revision(), PLAN_AT_LEAST_EVERY, change::complete);
+        }
         if (underWay.get() > 0) {
             looked = Optional.empty();
-            lookedAtRevision = revision;
             return;
         }
         Set<String> drained = draining.apply(view);
         var now = new Looked(epoch, LiveMembers.all(view), drained);
         if (looked.equals(Optional.of(now)) && !missed.getAndSet(false) && !retries.isRoundDue(nanos.getAsLong())) {
-            return; // a change that came during the last pause is above lookedAtRevision, and is awaited next
+            return;
         }
-        lookedAtRevision = revision;
         PlacementPlanner.Plan plan = PlacementPlanner.decide(view, epoch, drained, COMMANDS_MAX);
         List<PlacementCommand> commands = new ArrayList<>(plan.commands());
         commands.addAll(retries.due(plan.candidates(), nanos.getAsLong()));

@@ -24,6 +24,7 @@ import dev.parley.store.command.Submission;
 import dev.parley.store.command.WorkerCommand;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.RecordTail;
+import dev.parley.store.proof.RevisionGap;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.ClusterEvents;
 import dev.parley.store.view.Leadership;
@@ -287,5 +288,14 @@ final class WorkerHandlerTest {
         assertEquals(twice, Processes.find(script.map, "p").orElseThrow().specification());
         assertEquals(Optional.of("bob"), Access.ownerOf(script.map, AccessKind.PROCESS, "p"));
         assertEquals(new Outcome.ProcessUnknown("q"), script.run(new ProcessCommand.UpdateProcess("q", twice)));
+    }
+
+    @Test
+    void aRestoredClusterTakesOverTheWorkersButACopyDoesNot() {
+        start("p", grant(""));
+        RestoreCleanup.begin(script.map);
+        assertTrue(Workers.all(script.map).getFirst().isReplaced(script.map));
+        RestoreCleanup.begin(script.map, script.revision() + RevisionGap.SIZE, true);
+        assertEquals(List.of(), Workers.all(script.map));
     }
 }

@@ -165,6 +165,7 @@ public final class Node implements AutoCloseable {
         parts.runtime().stop().of(parts.stopDelay().minusNanos(delayed));
         parts.monitor().close();
         parts.runtime().replica().close();
+        // Slow processes use up the time for requests, which have been served meanwhile.
         Duration rest = ParleyHttp.STOP_PATIENCE.minusNanos(
                 Math.max(parts.stopDelay().toNanos(), delayed - STOP_AFTER_PROCESSES_WITHIN.toNanos()));
         parts.http().close(rest.compareTo(LAST_REQUESTS) > 0 ? rest : LAST_REQUESTS);
