@@ -6,7 +6,7 @@ LABEL dev.parley.image=node
 RUN groupadd --system --gid 7070 parley \
  && useradd --system --uid 7070 --gid parley --no-create-home --home-dir /var/lib/parley --shell /usr/sbin/nologin parley \
  && install -d -o parley -g parley -m 0750 /var/lib/parley \
- && mkdir /opt/parley \
+ && mkdir -p /opt/parley/plugins \
  && ln -s parley/runtime /opt/java \
  && ln -s lib/parley.jar /opt/parley/parley.jar
 

@@ -50,6 +50,9 @@ spec:
           expr: parley_apply_lag_seconds > 5
           for: 1m
           annotations: {summary: "{{ $labels.pod }} may be lagging more than 5 seconds behind the cluster."}
+        - alert: ParleyPluginFailed
+          expr: parley_plugins_failed > 0
+          annotations: {summary: "{{ $labels.pod }} runs without a plug-in that it could not load. Run parley doctor."}
         - alert: ParleyExposed
           expr: parley_exposed == 1
           for: 5m

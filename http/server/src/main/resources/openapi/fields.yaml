@@ -754,6 +754,10 @@ schemas:
     node: The node through which the message was sent
     sequence: The number that the sending node gave the message
     durable_on: The number of nodes that are known to have the message on disk
+  GroupSize:
+    size: The number of members
+  GroupPage:
+    items: The groups, ordered by name
   Group:
     members: The members that are alive
   Message:
@@ -913,7 +917,12 @@ schemas:
   Ready:
     ready: True if the node serves requests
     missing: The components that are not ready
+  Plugin:
+    file: The JAR, or the directory if it cannot be listed
+    class: The class of the extension; missing if the whole file is unusable
+    error: Why the node could not load it; missing if it was loaded
   Components:
+    plugins: What the node found in its directory for plug-ins
     status: The overall state of the node's components
     expected: All components of the node
     ready: The components that are ready

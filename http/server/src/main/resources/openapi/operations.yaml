@@ -257,6 +257,8 @@ ledgers:
 groups and channels:
   PUT /v1/groups/<id>/members/<id>:
     {id: joinGroup, does: Join a group, ask: "/v1/groups/workers/members/w1?ttl=10s", query: [ttl], body: json, example: {cores: 4}, 200: GroupMember, 201: GroupMember}
+  GET /v1/groups:
+    {id: listGroups, does: List the groups that have members, query: [page], 200: GroupPage}
   GET /v1/groups/<id>:
     {id: getGroup, does: List the members of a group, ask: /v1/groups/workers, query: [scope], 200: Group}
   GET /v1/groups/<id>/events:

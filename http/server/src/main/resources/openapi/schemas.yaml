@@ -300,6 +300,8 @@ schemas:
   LedgerLoaded: {restored: integer, last_sequence: integer}
   GroupMember: {(group): text, member: text, node: text, data: json, joined_at: time}
   ChatMessage: {id: text, room: text, user: text, text: text, at: time, stamp: integer, node: text, sequence: integer, (durable_on): integer}
+  GroupSize: {group: text, size: integer}
+  GroupPage: {more: boolean, next: text or null, items: [GroupSize], (filtered): boolean}
   Group: {group: text, members: [GroupMember]}
   Message: {data: json}
   Recipients: {recipients: integer}
@@ -330,7 +332,8 @@ schemas:
   Scrub: {running: boolean, files: integer, bytes: integer, damaged: [Damage], digest: text or null}
   Alive: {alive: boolean}
   Ready: {ready: boolean, missing: [text], (disk): DiskShortage}
-  Components: {status: text, expected: [text], ready: [text], missing: [text], failed: [text]}
+  Components: {status: text, expected: [text], ready: [text], missing: [text], failed: [text], plugins: [Plugin]}
+  Plugin: {file: text, (class): text, (error): text}
   MemberHealth: {id: text, state: text}
   VoterCount: {total: integer, live: integer, failures_tolerated: integer, missing: [text]}
   Health: {status: text, nodes: [MemberHealth], (voters): VoterCount, (secrets): SecretSummary, last_check: time}

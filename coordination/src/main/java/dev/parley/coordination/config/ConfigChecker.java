@@ -85,9 +85,9 @@ public final class ConfigChecker {
                         loaders.add(new AllowSchemaLoader(iri -> iri.toString().startsWith("classpath:draft")))));
     }
 
-    /** With the validators that {@link ServiceLoader} finds. */
-    public static ConfigChecker withInstalledValidators(SealingKeys keys) {
-        List<ConfigValidator> found = new ArrayList<>();
+    /** With the validators on the class path and those of the plug-ins. */
+    public static ConfigChecker withInstalledValidators(List<ConfigValidator> plugins, SealingKeys keys) {
+        List<ConfigValidator> found = new ArrayList<>(plugins);
         ServiceLoader.load(ConfigValidator.class).forEach(found::add);
         return with(found, keys);
     }

@@ -24,13 +24,11 @@ public final class Listeners implements AutoCloseable {
         this.events = events;
     }
 
-    /** With those that are installed. */
-    public static Listeners start(EventLog events) {
-        return start(
-                events,
-                ServiceLoader.load(EventListener.class).stream()
-                        .map(ServiceLoader.Provider::get)
-                        .toList());
+    /** Starts the listeners on the class path and those of the plug-ins. */
+    public static Listeners startInstalled(EventLog events, List<EventListener> plugins) {
+        List<EventListener> installed = new ArrayList<>(plugins);
+        ServiceLoader.load(EventListener.class).forEach(installed::add);
+        return start(events, installed);
     }
 
     static Listeners start(EventLog events, List<EventListener> installed) {
@@ -46,6 +44,7 @@ public final class Listeners implements AutoCloseable {
     }
 
     private void tell(EventListener listener) {
+        Thread.currentThread().setContextClassLoader(listener.getClass().getClassLoader());
         long position = 0;
         while (!closed) {
             EventLog.Page page = events.after(position, "", EVENTS_PER_LOOK);

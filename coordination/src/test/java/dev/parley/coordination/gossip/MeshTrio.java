@@ -18,9 +18,15 @@ public final class MeshTrio implements AutoCloseable {
 
     private final MemoryNetwork network = new MemoryNetwork();
     private final Map<String, Mesh> meshes = new TreeMap<>();
+    private final Duration suspectAfter;
 
     /** @param services registers on each mesh what is to be tested */
     public MeshTrio(Consumer<Mesh> services) {
+        this(services, Duration.ofMillis(400));
+    }
+
+    public MeshTrio(Consumer<Mesh> services, Duration suspectAfter) {
+        this.suspectAfter = suspectAfter;
         MEMBERS.forEach(member -> start(member.node(), services));
         awaitWhole();
     }
@@ -32,7 +38,7 @@ public final class MeshTrio implements AutoCloseable {
                         "test",
                         new PeerIdentity(node, UUID.randomUUID()),
                         Duration.ofMillis(10),
-                        Duration.ofMillis(400),
+                        suspectAfter,
                         System::nanoTime,
                         new SplittableRandom(node.hashCode())),
                 network.transport(node));

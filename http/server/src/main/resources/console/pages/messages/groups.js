@@ -1,19 +1,39 @@
 // Groups: who is present now.
 import { at, get } from '../../lib/api.js';
 import { fill, h, repeat } from '../../lib/dom.js';
-import { ago, moment } from '../../lib/format.js';
+import { ago, moment, number } from '../../lib/format.js';
 import { button, empty, failure, loading, panel, table } from '../../lib/parts.js';
-import { may } from '../../lib/permissions.js';
 import { opener } from './parts.js';
 
-const OWN = ['chat_clients', 'chat_servers'];
+/**
+ * @param {AbortSignal} signal
+ * @param {(params: {name: string}) => void} go
+ * @returns {HTMLElement}
+ */
+function groupList(signal, go) {
+  const list = h('div', loading('groups'));
+  let shown = '';
+  repeat(2000, signal, async () => {
+    try {
+      const { items, more } = await get('/v1/groups', { limit: 1000 }, signal);
+      const now = JSON.stringify(items);
+      // Redrawing would take the focus away.
+      if (now === shown) return;
+      shown = now;
+      fill(list, items.length > 0 && table('Groups', [
+        { name: 'Group', cell: ({ group }) => button(group, () => go({ name: group })) },
+        { name: 'Members', kind: 'number', cell: ({ size }) => number(size) },
+      ], items), more && h('div.content.soft', 'These are the first 1,000 groups. Open any other group by its name.'));
+    } catch (problem) {
+      shown = '';
+      if (!signal.aborted) fill(list, failure(problem));
+    }
+  });
+  return panel('Groups', h('div', h('div.content', opener('Group', go, 'A group exists while it has members.')), list));
+}
 
 export function groupView({ name, signal, go }) {
-  if (!name) {
-    const readable = OWN.filter((one) => may('read', 'group', one));
-    return panel('Groups', h('div.content', opener('Group', go, 'A group exists while it has members.'),
-      readable.length > 0 && h('p.soft', 'The chat uses these groups:'), h('div.actions', readable.map((one) => button(one, () => go({ name: one }))))));
-  }
+  if (!name) return groupList(signal, go);
   const list = h('div', loading('members'));
   repeat(2000, signal, async () => {
     try {

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -54,6 +55,12 @@ final class GroupState {
         return visible.subMap(new Name(group, ""), new Name(group + '\0', "")).values().stream()
                 .filter(member -> !localOnly || member.node().equals(self))
                 .toList();
+    }
+
+    NavigableMap<String, Integer> sizes() {
+        NavigableMap<String, Integer> sizes = new TreeMap<>();
+        visible.keySet().forEach(name -> sizes.merge(name.group(), 1, Integer::sum));
+        return sizes;
     }
 
     Optional<GroupMember> find(String group, String member) {

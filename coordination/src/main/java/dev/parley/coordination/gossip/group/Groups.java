@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,7 +24,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Groups: who is in which, as this node sees it, and messages to all in one. Answers from what this node knows, without
- * asking anybody. Any thread.
+ * asking anybody; only {@link #leave} waits for the other nodes. Any thread.
  */
 public final class Groups implements PeerService, AutoCloseable {
     /** Its number on the links. */
@@ -49,6 +50,7 @@ public final class Groups implements PeerService, AutoCloseable {
     private final LongSupplier nanos;
     private final LongSupplier epochMillis;
     private final GroupState state;
+    private final PeerBarrier barrier;
     private final Map<String, List<Consumer<GroupEvent>>> listeners = new ConcurrentHashMap<>();
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile Thread keeper = Thread.currentThread();
@@ -65,6 +67,7 @@ public final class Groups implements PeerService, AutoCloseable {
         this.nanos = nanos;
         this.epochMillis = epochMillis;
         this.state = new GroupState(mesh.self().node());
+        this.barrier = new PeerBarrier(mesh, nanos);
     }
 
     /**
@@ -77,6 +80,7 @@ public final class Groups implements PeerService, AutoCloseable {
     public static Groups open(Mesh mesh, LongSupplier nanos, LongSupplier epochMillis, Executor loops) {
         Groups groups = new Groups(mesh, nanos, epochMillis);
         mesh.register(SERVICE, groups);
+        mesh.register(PeerBarrier.SERVICE, groups.barrier);
         loops.execute(groups::keep);
         return groups;
     }
@@ -121,12 +125,29 @@ public final class Groups implements PeerService, AutoCloseable {
         }
     }
 
-    /** Takes a member out, whichever node it joined through. Without effect when there is none. */
-    public void leave(String group, String member) {
-        settle(() -> state.leave(group, member));
+    /**
+     * Removes a member, whichever reachable node it joined through. Does nothing if there is no such member.
+     *
+     * @param checkOwner gets the member's owner, if it has one, and throws to refuse the removal
+     */
+    public void leave(String group, String member, Consumer<String> checkOwner) {
+        // The news of a join through another node may still be on its way here.
+        barrier.await();
+        userOf(group, member).ifPresent(checkOwner);
+        if (settle(() -> state.leave(group, member)).toPeers().isPresent()) {
+            // Otherwise this removal could arrive after the member's next join, and undo it.
+            barrier.await();
+        }
     }
 
     // -- for those who look -------------------------------------------------------------------------------------------
+
+    /** The number of members of each group that has any, by the group's name. */
+    public NavigableMap<String, Integer> sizes() {
+        synchronized (state) {
+            return state.sizes();
+        }
+    }
 
     /** Members that joined through any reachable node, in the order of their names. */
     public List<GroupMember> members(String group) {
@@ -221,6 +242,7 @@ public final class Groups implements PeerService, AutoCloseable {
     }
 
     private void sendEverything(String node) {
+        barrier.announce(node);
         synchronized (state) {
             List<GroupEntry> part = new ArrayList<>();
             int bytes = 0;

@@ -14,6 +14,9 @@ import java.util.TreeMap;
 public final class InstalledKinds implements Kinds {
     private static final String NAME_RULE = "[a-z][a-z0-9-]{0,63}";
 
+    /** The kinds that every node creates from its settings. */
+    private static final Set<String> CONFIGURED = Set.of("callback", "command", CRON);
+
     private final SortedMap<String, Kind> byName = new TreeMap<>();
 
     private InstalledKinds(List<Kind> kinds) {
@@ -37,6 +40,14 @@ public final class InstalledKinds implements Kinds {
         InstalledKinds kinds = new InstalledKinds(more);
         ServiceLoader.load(ProcessFactory.class).forEach(factory -> kinds.add(new JavaKind(factory)));
         return kinds;
+    }
+
+    /** @throws IllegalStateException if the name of a plug-in's kind is malformed, is built in, or belongs to another plug-in */
+    public static void requireAvailableName(Kind kind, List<Kind> otherPlugins) {
+        if (CONFIGURED.contains(kind.name())) {
+            throw new IllegalStateException("the process kind " + kind.name() + " is built in");
+        }
+        with(otherPlugins).add(kind);
     }
 
     /** A kind of a factory that needs more than a constructor without parameters. */

@@ -6,13 +6,16 @@ import dev.parley.coordination.process.Kind;
 import dev.parley.coordination.process.Kinds;
 import dev.parley.coordination.process.RunningProcess;
 import java.util.List;
+import java.util.Objects;
 
 /** Runs what a {@link ProcessFactory} makes. */
 final class JavaKind implements Kind {
     private final ProcessFactory factory;
+    private final String name;
 
     JavaKind(ProcessFactory factory) {
         this.factory = factory;
+        this.name = Objects.requireNonNull(factory.kind(), "kind() returned null");
     }
 
     /** A cron job only waits for a program or a service. */
@@ -23,16 +26,15 @@ final class JavaKind implements Kind {
 
     @Override
     public String name() {
-        return factory.kind();
+        return name;
     }
 
     @Override
     public List<Fault> faults(String argumentsJson) {
         try {
             return List.copyOf(factory.faults(argumentsJson));
-        } catch (RuntimeException broken) {
-            return List.of(
-                    new Fault("", "could not be validated by the process kind " + factory.kind() + ": " + broken));
+        } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError broken) {
+            return List.of(new Fault("", "could not be validated by the process kind " + name + ": " + broken));
         }
     }
 
@@ -44,6 +46,9 @@ final class JavaKind implements Kind {
             return process;
         } catch (RuntimeException failure) {
             throw new StartFault(String.valueOf(failure.getMessage()), failure);
+        } catch (LinkageError | AssertionError | StackOverflowError failure) {
+            // The message of a missing class is only its name, so the reason needs the type too.
+            throw new StartFault(failure.toString(), failure);
         }
     }
 }

@@ -50,6 +50,8 @@ final class JavaProcess implements RunningProcess, ProcessFactory.Instance {
     }
 
     private void run(ProcessFactory.Work work) {
+        // Libraries look for their providers and resources through this loader.
+        Thread.currentThread().setContextClassLoader(work.getClass().getClassLoader());
         InstanceExit how;
         try {
             work.run();

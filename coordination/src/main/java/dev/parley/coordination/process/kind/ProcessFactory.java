@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A kind of process written in Java. Found by {@link java.util.ServiceLoader} on the class path of every node that may run
- * it, so it needs a constructor without parameters and a line in
+ * A kind of process written in Java. It is installed as a plug-in on every node that may run
+ * it, and needs a constructor without parameters and a line in
  * {@code META-INF/services/dev.parley.coordination.process.kind.ProcessFactory}. Any thread, also several at once.
  */
 public interface ProcessFactory {

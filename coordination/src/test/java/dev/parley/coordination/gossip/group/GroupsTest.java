@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -153,7 +154,7 @@ class GroupsTest {
         assertTrue(all > 700 && all * data.size() <= Groups.OWN_BYTES_MAX, all + " members");
         assertEquals(Groups.Kept.KEPT_ALIVE, groups.get("n1").keepAlive("g", "m0", "", data, LONG));
         assertEquals(Groups.Kept.JOINED, groups.get("n2").keepAlive("g", "other", "", data, LONG));
-        groups.get("n1").leave("g", "m0");
+        groups.get("n1").leave("g", "m0", owner -> {});
         assertEquals(Groups.Kept.JOINED, groups.get("n1").keepAlive("g", "m0", "", data, LONG));
         trio.kill("n3");
         groups.remove("n3").close();
@@ -169,7 +170,7 @@ class GroupsTest {
         assertEquals(Groups.Kept.KEPT_ALIVE, groups.get("n2").keepAlive("g", "ann", "", Bytes.EMPTY, LONG));
         awaitEverywhere("g", "ann@n2");
         assertEquals(joinedAt, groups.get("n3").members("g").getFirst().joinedAtMillis());
-        groups.get("n3").leave("g", "ann");
+        groups.get("n3").leave("g", "ann", owner -> {});
         awaitEverywhere("g");
         assertEquals(Groups.Kept.JOINED, groups.get("n1").keepAlive("g", "ann", "", Bytes.EMPTY, LONG));
         awaitEverywhere("g", "ann@n1");
@@ -199,5 +200,34 @@ class GroupsTest {
             case GroupEvent.Left(GroupMember member) -> "-" + member.member();
             case GroupEvent.Message(String node, Bytes data) -> "message " + data.utf8() + " of " + node;
         };
+    }
+
+    @Test
+    void aLeaveThroughAnotherNodeRightAfterTheJoinSeesTheOwnerAndRemovesTheMember() {
+        close();
+        // No timeout may end a wait, however busy the machine is.
+        trio = new MeshTrio(
+                mesh -> groups.put(mesh.self().node(), Groups.open(mesh, () -> 0, () -> 0, parts.part("patient"))),
+                LONG);
+        groups.forEach((node, own) -> own.join("ready", node, Bytes.EMPTY));
+        awaitEverywhere("ready", "n1@n1", "n2@n2", "n3@n3");
+        Random random = new Random(1);
+        for (int round = 0; round < 200; round++) {
+            String joinedAt = "n" + (1 + random.nextInt(3));
+            assertEquals(Groups.Kept.JOINED, groups.get(joinedAt).keepAlive("g", "m", "ann", Bytes.EMPTY, LONG));
+            List<String> owners = new ArrayList<>();
+            groups.get("n" + (1 + random.nextInt(3))).leave("g", "m", owners::add);
+            assertEquals(List.of("ann"), owners);
+            assertEquals(List.of(), seen(joinedAt, "g"));
+        }
+    }
+
+    @Test
+    void aLeaveSucceedsWhileAPeerIsCutOff() {
+        groups.get("n1").keepAlive("g", "m", "", Bytes.EMPTY, LONG);
+        awaitEverywhere("g", "m@n1");
+        trio.isolate("n3");
+        groups.get("n2").leave("g", "m", owner -> {});
+        awaitAt("n1", "g");
     }
 }

@@ -291,6 +291,9 @@ public final class CommandTree {
         if (command.subcommands().isEmpty()) {
             return "unexpected argument " + given;
         }
+        if (command.parent() == null && given.matches("singletons?|cron|jobs?")) {
+            return "unknown command " + given + "; singletons and cron jobs are processes, see: parley process --help";
+        }
         if (given.equals("whoami")) {
             return "unknown command whoami; to see your user name, run: parley access show";
         }

@@ -10,6 +10,7 @@ import dev.parley.coordination.health.Subsystems;
 import dev.parley.coordination.outgoing.BodySignature;
 import dev.parley.coordination.outgoing.Egress;
 import dev.parley.coordination.outgoing.OutgoingPost;
+import dev.parley.coordination.plugin.Plugins;
 import dev.parley.coordination.tls.NodeCertificates;
 import dev.parley.coordination.tls.NodeTls;
 import dev.parley.coordination.zookeeper.server.ZooKeeperTls;
@@ -123,7 +124,8 @@ final class NodeAssembly {
             identity.rememberZooKeeper(cluster.connectForOthers());
         }
         var self = new PeerIdentity(id, environment.ids().get());
-        var setup = new NodeSetup(config, version, directory, cluster, self);
+        Plugins plugins = config.plugins().map(Plugins::load).orElse(Plugins.NONE);
+        var setup = new NodeSetup(config, version, directory, cluster, self, plugins);
         long startNanos = runtime.nanos();
         var board = new StatusBoard(
                 new EventLog(id, self.incarnation().toString(), environment.epochMillis()),
@@ -207,6 +209,7 @@ final class NodeAssembly {
         ProcessParts processes = runtime.own(ProcessParts.open(
                 id,
                 config.processes(),
+                plugins.kinds(),
                 runtime.replica(),
                 board,
                 progress::sessionTimeout,

@@ -1,6 +1,7 @@
 package dev.parley.http.node;
 
 import dev.parley.coordination.gossip.PeerIdentity;
+import dev.parley.coordination.plugin.Plugins;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.directory.NodeDirectory;
 
@@ -9,7 +10,13 @@ import dev.parley.http.node.directory.NodeDirectory;
  *
  * @param version the program's version, which other nodes are shown
  */
-record NodeSetup(NodeConfig config, String version, NodeDirectory directory, ClusterAccess cluster, PeerIdentity self) {
+record NodeSetup(
+        NodeConfig config,
+        String version,
+        NodeDirectory directory,
+        ClusterAccess cluster,
+        PeerIdentity self,
+        Plugins plugins) {
     JoinMessages joinMessages() {
         return new JoinMessages(config, cluster.peers());
     }

@@ -3,6 +3,7 @@ package dev.parley.http.node;
 import dev.parley.coordination.gossip.Mesh;
 import dev.parley.coordination.health.DiskStatus;
 import dev.parley.coordination.health.NodeReports;
+import dev.parley.coordination.plugin.Plugins;
 import dev.parley.http.api.cluster.HistoryConflict;
 import dev.parley.http.api.cluster.NodeFacts;
 import dev.parley.http.api.cluster.Voters;
@@ -145,5 +146,10 @@ record NodeState(
 
     private Optional<Path> tables() {
         return storeFiles.isOpen() ? Optional.of(setup.directory().tables()) : Optional.empty();
+    }
+
+    @Override
+    public Plugins plugins() {
+        return setup.plugins();
     }
 }

@@ -174,12 +174,14 @@ final class ReplicaAssembly {
         runtime.own(ConfigVoter.start(
                 runtime.replica(),
                 node,
-                ConfigChecker.withInstalledValidators(setup.config().sealingKeys()),
+                ConfigChecker.withInstalledValidators(
+                        setup.plugins().validators(), setup.config().sealingKeys()),
                 runtime.environment().nanos(),
                 new ConfigNotifier(gossip.forRequests().channels())));
         runtime.own(EventPublisher.start(
                 runtime.replica(),
                 events,
+                setup.plugins().listeners(),
                 HookClient.of(outgoing, setup.config(), runtime.environment()),
                 runtime.loops().part("hooks"),
                 runtime.environment()));

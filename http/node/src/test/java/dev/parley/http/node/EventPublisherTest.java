@@ -124,6 +124,7 @@ final class EventPublisherTest {
         return EventPublisher.start(
                 node.replica(),
                 events,
+                List.of(),
                 client(TestServer.KEYS, hosts),
                 new LoopSupervisor(System::nanoTime).part("hooks"),
                 NodeEnvironment.real());

@@ -139,7 +139,8 @@ public final class Routes implements Protocol {
         ProcessWait processWait = new ProcessWait(replica, nanos, stopping);
         LongPoll longPoll = new LongPoll(replica, nanos, stopping);
         WatchService watching = new WatchService(replica, watches, node.environment(), config.silenceMax());
-        ConfigChecker configChecker = ConfigChecker.withInstalledValidators(config.sealingKeys());
+        ConfigChecker configChecker =
+                ConfigChecker.withInstalledValidators(node.facts().plugins().validators(), config.sealingKeys());
         var configProposer = new ConfigProposer(
                 replica,
                 configChecker,

@@ -1,6 +1,7 @@
 package dev.parley.http.cli.doctor;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.http.cli.shared.output.Fields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.StreamSupport;
@@ -29,6 +30,15 @@ public final class IncidentCheck {
                         "the component " + part.asText() + " of " + node + " has failed",
                         "see the node's log file for the cause; restart the node if the component does"
                                 + " not recover"));
+            }
+        }
+        for (JsonNode plugin : system.path("plugins")) {
+            if (plugin.has("error")) {
+                String subject = plugin.has("class") ? "the plug-in " + Fields.cell(plugin.path("class")) : "plug-ins";
+                findings.add(Diagnosis.warning(
+                        node + " could not load " + subject + " from " + Fields.cell(plugin.path("file")) + ": "
+                                + Fields.cell(plugin.path("error")),
+                        "fix or remove the plug-in, and restart the node; see docs/operating/plugins.md"));
             }
         }
         // A conflict between histories is reported by HistoryCheck for as long as it lasts.

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  * @param labels {@code key=value}
  * @param clusterId empty: the one in the identity directory, or the usual one
  * @param backups where backups are kept
+ * @param plugins the directory with the JARs of plug-ins
  * @param secret empty: the one in the identity directory, or a new one
  * @param otherSecrets admitted beside it while the cluster exchanges its secret
  * @param tls empty: plain text
@@ -30,6 +31,7 @@ public record NodeConfig(
         List<String> otherSecrets,
         Path dataDirectory,
         Optional<Path> backups,
+        Optional<Path> plugins,
         HttpSettings http,
         HookSettings hooks,
         OutgoingSettings outgoing,
@@ -58,6 +60,7 @@ public record NodeConfig(
                 otherSecrets,
                 dataDirectory,
                 backups,
+                plugins,
                 http,
                 hooks,
                 outgoing,
@@ -120,6 +123,7 @@ public record NodeConfig(
                 secrets.stream().skip(1).toList(),
                 data,
                 sources.text(Setting.BACKUP_DIRECTORY).map(Path::of),
+                PluginSettings.directory(sources),
                 http,
                 HookSettings.from(sources),
                 OutgoingSettings.from(sources),

@@ -413,6 +413,13 @@ public enum Setting {
             "16384",
             "The maximum number of writes waiting to be appended to the log. Further writes are refused"
                     + " with 503."),
+    PLUGINS_DIRECTORY(
+            "plugins.directory",
+            SettingType.PATH,
+            "",
+            "The directory whose JARs the node loads as plug-ins when it starts. Default: plugins in the"
+                    + " unpacked archive, /usr/lib/parley/plugins in the Debian package, and"
+                    + " /opt/parley/plugins in the image."),
     PROCESSES_COMMANDS(
             "processes.commands",
             SettingType.COMMANDS,

@@ -1,6 +1,7 @@
 package dev.parley.http.node.process;
 
 import dev.parley.coordination.outgoing.OutgoingPost;
+import dev.parley.coordination.process.Kind;
 import dev.parley.coordination.process.Kinds;
 import dev.parley.coordination.process.callback.CallbackKind;
 import dev.parley.coordination.process.callback.Calls;
@@ -16,6 +17,7 @@ import dev.parley.http.node.config.ProcessSettings;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.store.replica.Replica;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The kinds of this node, with what its configuration lets them do. */
@@ -26,25 +28,33 @@ final class NodeKinds implements AutoCloseable {
     private final CallbackKind callbacks;
 
     private NodeKinds(
-            ProcessSettings config, Programs programs, Calls calls, Replica replica, NodeEnvironment ambient) {
+            ProcessSettings config,
+            List<Kind> plugins,
+            Programs programs,
+            Calls calls,
+            Replica replica,
+            NodeEnvironment ambient) {
         this.config = config;
         this.programs = programs;
         var hosts = new Hosts(config.callbackHosts());
         this.callbacks = new CallbackKind(hosts, calls, new ReplicaWorkerLog(replica), ambient.nanos());
         var actions = new Actions(hosts, calls, CommandKind.byName(config.commands()), programs);
-        this.kinds = InstalledKinds.with(List.of(
+        List<Kind> all = new ArrayList<>(List.of(
                 new CommandKind(config.commands(), programs),
                 callbacks,
                 InstalledKinds.of(new Cron(actions, ambient.epochMillis(), ambient.ids()))));
+        all.addAll(plugins);
+        this.kinds = InstalledKinds.with(all);
     }
 
     static NodeKinds open(
             ProcessSettings config,
+            List<Kind> plugins,
             Programs programs,
             OutgoingPost outgoing,
             Replica replica,
             NodeEnvironment ambient) {
-        return new NodeKinds(config, programs, new Calls(outgoing), replica, ambient);
+        return new NodeKinds(config, plugins, programs, new Calls(outgoing), replica, ambient);
     }
 
     Kinds kinds() {

@@ -3,6 +3,7 @@ package dev.parley.http.node.process;
 import dev.parley.coordination.gossip.PeerIdentity;
 import dev.parley.coordination.health.StatusBoard;
 import dev.parley.coordination.outgoing.OutgoingPost;
+import dev.parley.coordination.process.Kind;
 import dev.parley.coordination.process.Kinds;
 import dev.parley.coordination.process.Placer;
 import dev.parley.coordination.process.ProcessAgent;
@@ -20,6 +21,7 @@ import dev.parley.store.replica.Replica;
 import dev.parley.store.view.LiveMembers;
 import dev.parley.store.view.LiveMembers.LiveMember;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -65,6 +67,7 @@ public final class ProcessParts implements ProcessService, AutoCloseable {
     public static ProcessParts open(
             String node,
             ProcessSettings config,
+            List<Kind> plugins,
             Replica replica,
             StatusBoard board,
             Supplier<Duration> session,
@@ -76,7 +79,7 @@ public final class ProcessParts implements ProcessService, AutoCloseable {
         Consumer<String> halt = why -> faults.fault(why, new IllegalStateException(why));
         var agent = new ProcessAgent(node, replica, session, ambient.nanos(), halt);
         Programs programs = ProgramSetup.open(config, session, agent::untilDeadline, directories, sign, ambient);
-        NodeKinds kinds = NodeKinds.open(config, programs, outgoing, replica, ambient);
+        NodeKinds kinds = NodeKinds.open(config, plugins, programs, outgoing, replica, ambient);
         var host = new Supervisor(new Supervisor.Parts(
                 kinds.kinds(),
                 agent,

@@ -83,6 +83,8 @@ public final class Meters {
                 "parley.exposed",
                 "Whether other machines can reach this node without TLS or without access control (1) or not (0).",
                 () -> bit(facts.isExposed()));
+        gauge("parley.plugins.failed", "Number of plug-ins that this node could not load.", () -> facts.plugins()
+                .failures());
         voters(facts, "parley.voters", "Number of voters in the embedded ZooKeeper ensemble.", VoterCount::total);
         voters(facts, "parley.voters.live", "Number of voters that are up.", VoterCount::live);
         voters(

@@ -1,6 +1,7 @@
 package dev.parley.http.api.cluster;
 
 import dev.parley.coordination.health.DiskStatus;
+import dev.parley.coordination.plugin.Plugins;
 import dev.parley.store.disk.DiskMonitor;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.ReplicaConfig;
@@ -136,4 +137,8 @@ public interface NodeFacts {
      * @param mode {@code embedded} or {@code external}
      */
     record ZooKeeper(String state, String mode) {}
+
+    default Plugins plugins() {
+        return Plugins.NONE;
+    }
 }

@@ -2,6 +2,7 @@ package dev.parley.http.api.cluster;
 
 import dev.parley.coordination.health.StatusBoard;
 import dev.parley.coordination.health.Subsystems;
+import dev.parley.coordination.plugin.PluginStatus;
 import dev.parley.coordination.zookeeper.voters.VoterCount;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
@@ -51,6 +52,14 @@ public final class SystemResource implements Resource {
         names(json, "ready", now.in(Subsystems.State.READY));
         names(json, "missing", now.missing());
         names(json, "failed", now.in(Subsystems.State.FAILED));
+        json.name("plugins").array();
+        for (PluginStatus plugin : states.facts().plugins().statuses()) {
+            json.object().name("file").text(plugin.file().toString());
+            plugin.className().ifPresent(name -> json.name("class").text(name));
+            plugin.error().ifPresent(error -> json.name("error").text(error));
+            json.end();
+        }
+        json.endArray();
         return Answer.json(200, json.end());
     }
 

@@ -14,6 +14,7 @@ import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonReader;
 import dev.parley.http.message.JsonWriter;
+import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.ResourceNames;
@@ -31,6 +32,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -45,6 +47,8 @@ public final class GroupResource implements Resource {
     private static final Duration TTL_MAX = Duration.ofHours(24);
     private static final Duration TTL_DEFAULT = Duration.ofSeconds(30);
     private static final int UNREAD_MAX = 1_000;
+    private static final long LIMIT_DEFAULT = 100;
+    private static final long LIMIT_MAX = 1_000;
 
     private final Groups groups;
     private final LongSupplier nanos;
@@ -69,7 +73,9 @@ public final class GroupResource implements Resource {
                 Route.local("/v1/groups/<id>:broadcast", RouteRights.named(AccessKind.GROUP), AuditClass.DATA)
                         .post("send a message to the group <id>", this::broadcast),
                 Route.local("/v1/groups/<id>", RouteRights.named(AccessKind.GROUP), AuditClass.DATA)
-                        .get("read the group <id>", this::get));
+                        .get("read the group <id>", this::get),
+                Route.local("/v1/groups", RouteRights.some(AccessKind.GROUP), AuditClass.DATA)
+                        .get("list the groups", this::list));
     }
 
     private record Place(String group, String member) {
@@ -86,7 +92,7 @@ public final class GroupResource implements Resource {
                 request.params(List.of("ttl")).duration("ttl", TTL_MIN, TTL_MAX).orElse(TTL_DEFAULT);
         Bytes content = request.body(Groups.DATA_BYTES_MAX);
         Bytes data = content.size() == 0 ? Bytes.EMPTY : JsonReader.compact(request, content, Groups.DATA_BYTES_MAX);
-        requireOwn(request, place);
+        groups.userOf(place.group(), place.member()).ifPresent(owner -> requireOwn(request, place, owner));
         return switch (groups.keepAlive(place.group(), place.member(), user(request), data, ttl)) {
             case JOINED ->
                 member(201, place).header("Location", "/v1/groups/" + place.group() + "/members/" + place.member());
@@ -100,11 +106,10 @@ public final class GroupResource implements Resource {
     }
 
     /** A member belongs to the user who joined it. */
-    private void requireOwn(ApiRequest request, Place place) {
-        Caller caller = request.caller();
-        groups.userOf(place.group(), place.member())
-                .filter(owner -> !Ownership.isSame(owner, user(request)))
-                .ifPresent(other -> caller.require(Need.of(Verb.MANAGE, AccessKind.GROUP, place.group())));
+    private void requireOwn(ApiRequest request, Place place, String owner) {
+        if (!Ownership.isSame(owner, user(request))) {
+            request.caller().require(Need.of(Verb.MANAGE, AccessKind.GROUP, place.group()));
+        }
     }
 
     /** Empty as long as there are nodes that could not read it. */
@@ -134,9 +139,37 @@ public final class GroupResource implements Resource {
         ApiRequest request = ApiRequest.of(ctx);
         Place place = Place.of(ctx);
         request.params(List.of());
-        requireOwn(request, place);
-        groups.leave(place.group(), place.member());
+        groups.leave(place.group(), place.member(), owner -> requireOwn(request, place, owner));
         return Answer.of(204);
+    }
+
+    private Answer list(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        Params params = request.params(List.of("limit", "after"));
+        int limit = params.number("limit", 1, LIMIT_MAX).orElse(LIMIT_DEFAULT).intValue();
+        Caller caller = request.caller();
+        List<Map.Entry<String, Integer>> found =
+                groups.sizes().tailMap(params.text("after").orElse(""), false).entrySet().stream()
+                        .filter(group -> caller.sees(AccessKind.GROUP, group.getKey()))
+                        .limit(limit + 1L)
+                        .toList();
+        boolean more = found.size() > limit;
+        JsonWriter json = new JsonWriter(1 << 10);
+        json.object().name("more").bool(more).name("next");
+        if (more) {
+            json.text(found.get(limit - 1).getKey());
+        } else {
+            json.nothing();
+        }
+        json.name("items").array();
+        found.stream().limit(limit).forEach(group -> json.object()
+                .name("group")
+                .text(group.getKey())
+                .name("size")
+                .number(group.getValue())
+                .end());
+        caller.markFiltered(json.endArray(), AccessKind.GROUP);
+        return Answer.json(200, json.end());
     }
 
     private Answer get(Context ctx) {

@@ -145,4 +145,19 @@ class GroupResourceTest {
                         .toList());
         assertTrue(memory.take(100_000), "messages that were sent hold no memory");
     }
+
+    @Test
+    void groupsAreListedInPagesWhileTheyHaveMembers() {
+        List.of("zz-a/members/1", "zz-a/members/2", "zz-b/members/1", "zz-c/members/1")
+                .forEach(member -> server.put("/v1/groups/" + member + "?ttl=1h", ""));
+        server.delete("/v1/groups/zz-b/members/1");
+
+        assertEquals(
+                "{\"more\":true,\"next\":\"zz-a\",\"items\":[{\"group\":\"zz-a\",\"size\":2}]}",
+                server.get("/v1/groups?after=zz&limit=1").body());
+        assertEquals(
+                "{\"more\":false,\"next\":null,\"items\":[{\"group\":\"zz-c\",\"size\":1}]}",
+                server.get("/v1/groups?after=zz-a&limit=1").body());
+        assertEquals(400, server.get("/v1/groups?limit=0").status());
+    }
 }
