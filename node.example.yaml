@@ -366,6 +366,12 @@
   # A number, PARLEY_REQUESTS_QUEUE_MAX
   #queue-max: 16384
 
+#plugins:
+  # The directory whose JARs the node loads as plug-ins when it starts. Default: plugins in the unpacked
+  # archive, /usr/lib/parley/plugins in the Debian package, and /opt/parley/plugins in the image.
+  # A path, PARLEY_PLUGINS_DIRECTORY
+  #directory:
+
 #processes:
   # The programs that processes of kind command may run. Each entry maps a name to a program and its arguments,
   # such as resize: [/usr/bin/resize, --width, '{width}']. The process specification fills in placeholders such

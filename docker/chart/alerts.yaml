@@ -50,6 +50,15 @@ spec:
           expr: parley_apply_lag_seconds > 5
           for: 1m
           annotations: {summary: "{{ $labels.pod }} may be lagging more than 5 seconds behind the cluster."}
+        - alert: ParleyProcessUnhealthy
+          # Every node counts the processes of the whole cluster.
+          expr: max by (namespace, job) (parley_processes_unhealthy) > 0
+          for: 5m
+          annotations: {summary: "A process has failed, has no node, or may be running twice. Run parley doctor."}
+        - alert: ParleyJobFailing
+          expr: max by (namespace, job) (parley_jobs_failing) > 0
+          for: 5m
+          annotations: {summary: "The last run of a cron job failed. Run parley doctor."}
         - alert: ParleyPluginFailed
           expr: parley_plugins_failed > 0
           annotations: {summary: "{{ $labels.pod }} runs without a plug-in that it could not load. Run parley doctor."}

@@ -682,6 +682,12 @@ schemas:
     restarts: How many times the process has been restarted
     started_at: When the process started, or null
     instances: The instances of a process that runs on several nodes
+    warning: Why the process needs attention; missing if it does not
+    reason: Why too few nodes can run a pending process
+    failures: How many times in a row an instance has failed while the cluster retries it; missing once it has recovered
+    unconfirmed_workers: The replaced workers of a callback service that may still be running
+    run_requested: Whether a requested run of a cron job has yet to begin
+    last_run: The run of a cron job that ended last
     runs: The most recent runs of a cron process
     specification: What to run, and how
   Instance:
@@ -692,11 +698,21 @@ schemas:
     started_at: When the process started, or null
   Run:
     at: The time for which the run was scheduled
-    state: The state of the run, such as claimed or done
+    state: started, done, failed or skipped
     node: The node that claimed the run
     attempt: The number of the attempt, starting at 1
     missed: The number of scheduled runs that were missed before this one
     result: How the run ended, or null
+    manual: True if a user asked for the run
+  UnconfirmedWorker:
+    token: The fencing token with which the worker was started
+    node: The node that started the worker
+    reason: Why the cluster could not end the worker's lease
+  LastRun:
+    at: The time for which the run was scheduled, or at which a manual run began
+    succeeded: False if the run failed or was skipped
+    result: How the run ended
+    consecutive_failures: How many runs in a row have not succeeded
   ProcessBatch:
     items: The processes to register, up to 500
     on_failure: Either continue, or rollback to revert the whole batch if one item is refused

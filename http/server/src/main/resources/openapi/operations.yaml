@@ -225,6 +225,10 @@ processes:
     {id: getSingleton, does: Show a process with one instance, ask: /v1/singletons/beat, query: [read], answer headers: [ETag], 200: Process}
   GET /v1/processes/<name>/logs:
     {id: followProcessLogs, does: Stream the output of a process, ask: /v1/processes/beat/logs, query: [lines, follow, node, read]}
+  POST /v1/processes/<name>:update:
+    {id: updateProcess, does: Replace the specification of a process, ask: "/v1/processes/beat:update", query: [timeout], body: Specification, example: {kind: heartbeat, arguments: {key: beat, interval_ms: 1000}}, answer headers: [ETag], 200: Process}
+  POST /v1/processes/<name>:run:
+    {id: runJob, does: Run a cron job now, ask: "/v1/processes/nightly:run", query: [timeout], 202: AtRevision}
   POST /v1/processes/<name>:stop:
     {id: stopProcess, does: Stop a process, ask: "/v1/processes/beat:stop", query: [timeout], 202: AtRevision}
   POST /v1/processes/<name>:restart:

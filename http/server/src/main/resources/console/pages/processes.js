@@ -20,8 +20,11 @@ export function open({ root, params, signal, go }) {
     try {
       const { items } = await get('/v1/processes', { consistency: 'stale', limit: 1000 }, signal);
       const now = JSON.stringify(items);
-      // An open menu and the focus stay while nothing has changed.
-      if (now !== shown) fill(list, items.length === 0 ? nothing() : rows(items, go, refresh));
+      // Every run of a job changes the list, which must neither close an open menu nor take the focus away.
+      if (now === shown || list.querySelector(':popover-open')) return;
+      const focused = list.querySelector(':focus')?.ariaLabel;
+      fill(list, items.length === 0 ? nothing() : rows(items, go, refresh));
+      if (focused) list.querySelector(`[aria-label="${CSS.escape(focused)}"]`)?.focus({ preventScroll: true });
       shown = now;
     } catch (problem) {
       shown = '';
@@ -46,21 +49,40 @@ const nothing = () => empty('No processes yet', 'The cluster keeps a process run
 
 function rows(items, go, changed) {
   return table('Processes', [
-    { name: 'Name', cell: (process) => [h('strong', process.name), ' ', h('span.soft', process.kind)] },
-    { name: 'State', cell: ({ state, last_failure: why }) => h('span', { title: why ? JSON.stringify(why) : null }, badge(state, STATES[state])) },
+    { name: 'Name', cell: (process) => [h('strong', process.name), ' ', h('span.soft', process.kind), process.kind === 'cron' && schedule(process.specification.arguments)] },
+    { name: 'State', cell: status },
     { name: 'Node', cell: ({ node, instances }) => node ?? instances?.map((one) => one.node).join(', ') ?? '–' },
     { name: 'Restarts', kind: 'number', cell: ({ restarts }) => number(restarts ?? 0) },
     { name: 'Started', cell: ({ started_at: since }) => (since ? h('time', { datetime: since, title: moment(since) }, ago(since)) : '–') },
-    { name: 'Last run', cell: ({ runs }) => (runs?.length ? h('span', { title: moment(runs[0].at) }, ago(runs[0].at)) : '–') },
+    { name: 'Last run', cell: lastRun },
     { name: 'Output', cell: ({ name }) => button('Show', () => go({ output: name }), { 'aria-label': `Show the output of ${name}` }) },
     { name: '', cell: (process) => may('write', 'process', process.name) && commands(process, changed) },
   ], items);
 }
 
-function commands({ name }, changed) {
+/** @param {{schedule: string, zone?: string}} job */
+const schedule = (job) => h('div.soft', h('code', job.schedule), ` ${job.zone ?? 'UTC'}`);
+
+/** @param {{state: string, warning?: string, last_failure: ?string}} process */
+function status({ state, warning, last_failure: lastFailure }) {
+  if (warning) return [badge(state === 'running' ? 'failing' : state, 'bad'), h('div.bad-text', warning)];
+  return [badge(state, STATES[state]), lastFailure && h('div.soft', `Last failure: ${lastFailure}`)];
+}
+
+/** @param {{last_run?: {at: string, succeeded: boolean}, run_requested?: boolean}} job */
+function lastRun({ last_run: run, run_requested: isRequested }) {
+  return [
+    run ? h('time', { datetime: run.at, title: moment(run.at) }, `${run.succeeded ? 'succeeded' : 'failed'} ${ago(run.at)}`) : '–',
+    isRequested && h('div.soft', 'A run is requested'),
+  ];
+}
+
+function commands({ name, kind }, changed) {
   const path = at('/v1/processes', name);
   const restart = () => write('POST', `${path}:restart`).then(() => toast(`${name} is restarting`), tell);
+  const run = () => write('POST', `${path}:run`).then(() => toast(`Requested a run of ${name}`), tell);
   return menu('', [
+    kind === 'cron' && ['Run now', () => run().then(changed)],
     ['Restart', () => restart().then(changed)],
     ['Move to another node…', () => move(name, path).then(changed)],
     ['Stop…', () => stop(name, path).then(changed)],

@@ -61,6 +61,8 @@ public record Event(
             "process_finished",
             "process_stopped",
             "process_worker_unconfirmed",
+            "process_run_failed",
+            "process_run_recovered",
             "redistribution_begun",
             "redistribution_ended",
             "rollout_started",

@@ -1,5 +1,7 @@
 package dev.parley.coordination.process;
 
+import dev.parley.store.view.JobStatus;
+import dev.parley.store.view.Workers;
 import dev.parley.store.command.ProcessSpecification;
 import dev.parley.store.data.MapView;
 import dev.parley.store.view.Processes;
@@ -14,10 +16,13 @@ import java.util.Optional;
  *
  * @param state of all its instances together
  * @param owner the instance that answers for it; never one on a node that is known to be gone
- * @param revision that changed any of this last
+ * @param revision that last changed the process or its instances
+ * @param pendingReason why too few nodes can run the process
+ * @param unconfirmedWorkers the replaced workers of a service that may still be running
+ * @param job the summary of the runs, if the process is a cron job
  */
 public record ProcessStatus(
-        Process process, State state, Optional<Instance> owner, List<Instance> instances, long revision) {
+        Process process, State state, Optional<Instance> owner, List<Instance> instances, long revision, Optional<String> pendingReason, List<Workers.Worker> unconfirmedWorkers, Optional<JobStatus> job) {
     /** What of several instances names the whole, the first that any of them has. */
     public enum State {
         FAILED,
@@ -51,6 +56,7 @@ public record ProcessStatus(
 
     public ProcessStatus {
         instances = List.copyOf(instances);
+        unconfirmedWorkers = List.copyOf(unconfirmedWorkers);
     }
 
     public static ProcessStatus of(MapView view, Process process) {
@@ -62,7 +68,37 @@ public record ProcessStatus(
                 .filter(instance -> instance.state() != State.ORPHANED)
                 .findFirst();
         long revision = Processes.revision(process, placements);
-        return new ProcessStatus(process, stateOf(process, instances), owner, instances, revision);
+        State state = stateOf(process, instances);
+        return new ProcessStatus(process, state, owner, instances, revision,
+                state == State.PENDING ? Requirements.whyPending(view, process) : Optional.empty(),
+                Workers.unconfirmed(view, process.name()),
+                JobStatus.isJob(process) ? Optional.of(JobStatus.of(view, process.name())) : Optional.empty());
+    }
+
+    /** The consecutive failures of the instance that the cluster has retried most often. */
+    public int failures() {
+        return instances.stream().mapToInt(each -> each.placement().failures()).max().orElse(0);
+    }
+
+    /** Why the process needs attention. The API, the metrics, {@code parley doctor} and the console all follow this verdict. */
+    public Optional<String> warning() {
+        return instanceWarning().or(this::runWarning);
+    }
+
+    /** Unlike the state, this warning lasts through the cluster's retries, until an instance has recovered. */
+    public Optional<String> instanceWarning() {
+        return instances.stream()
+                .filter(each -> process.run() && (each.state() == State.FAILED || each.placement().failures() > 0))
+                .findFirst()
+                .map(each -> "an instance failed: " + each.placement().lastFailure())
+                .or(() -> pendingReason)
+                .or(() -> unconfirmedWorkers.stream().findFirst().map(worker -> "the replaced worker with token " + worker.token() + " may still be running: " + worker.obstacle()));
+    }
+
+    public Optional<String> runWarning() {
+        return job.flatMap(JobStatus::lastRun)
+                .filter(run -> process.run() && run.failed())
+                .map(run -> "the last " + (run.failures() == 1 ? "run" : run.failures() + " runs") + " failed: " + run.result());
     }
 
     private static State stateOf(MapView view, Process process, Placement placement) {

@@ -51,6 +51,10 @@ final class ReplicaEffects implements Effects {
         } catch (IllegalArgumentException outOfBounds) {
             return new Effect.Refused(String.valueOf(outOfBounds.getMessage()));
         }
+        return submit(command);
+    }
+
+    Effect submit(Command command) {
         var submission = new Submission(command, "process/" + name, Optional.empty(), fences, "", user.name(), "", "");
         return switch (replica.submit(submission, TIMEOUT)) {
             case Result.Decided(Outcome outcome, long revision) -> effect(outcome, revision);

@@ -80,7 +80,7 @@ final class ConsoleBrowserTest {
 
     @BeforeAll
     static void start() {
-        cluster = ParleyProcess.start(directory, "cluster", "--nodes", "3", "--port", Integer.toString(OURS));
+        cluster = ParleyProcess.start(directory, Map.of("PARLEY_PROCESSES_COMMANDS", "fail=[\"/bin/false\"]"), "cluster", "--nodes", "3", "--port", Integer.toString(OURS));
         chromium = new Chromium();
         others = new KvClient();
         cluster.awaitLine(line -> line.equals("ready"));
@@ -713,6 +713,28 @@ final class ConsoleBrowserTest {
         button("Revoke").click();
         assertThat(page.getByText("services/a")).hasCount(0);
         assertEquals(404, others.get(THEIRS, "/v1/kv/services/a").status());
+    }
+
+    @Test
+    void aJobShowsItsScheduleAndWhyItsRunFailed() {
+        others("PUT", "/v1/processes/invoices", """
+                {"kind":"cron","arguments":{"schedule":"0 3 30 2 *","zone":"Europe/Berlin","command":"fail"}}""");
+        visit("processes");
+        assertThat(row("invoices")).containsText("0 3 30 2 * Europe/Berlin");
+        button("Actions for invoices").click();
+        choose("Run now");
+        assertThat(row("invoices")).containsText("failingthe last run failed: ");
+        assertThat(row("invoices").locator("[data-name='Last run']")).containsText("failed");
+        assertReadable(page);
+        others("DELETE", "/v1/processes/invoices", "");
+    }
+
+    @Test
+    void groupsAreListed() {
+        others("PUT", "/v1/groups/renderers/members/renderer-1?ttl=1h", "");
+        visit("messages?view=groups");
+        button("renderers").click();
+        assertThat(row("renderer-1")).containsText("n3");
     }
 
     @Test

@@ -85,6 +85,7 @@ public sealed interface Command {
                     ReviewCommand,
                     EmergencyOverride,
                     WithCensus,
+                    JobCommand,
                     ProcessCommand,
                     Conditional,
                     WhenMatches {

@@ -241,6 +241,10 @@ public sealed interface Outcome {
     /** @param why for people */
     record ProcessImmovable(String name, String why) implements ProcessRefused {}
 
+    /** @param isJob true if the process is a job that is stopped, false if it is of another kind */
+    @StoredAs(230)
+    record RunRefused(String name, boolean isJob) implements Refused {}
+
     // -- hooks ----------------------------------------------------------------------------------------------------
 
     @StoredAs(54)

@@ -146,6 +146,7 @@ public final class SystemKeys {
     public static final Bytes PROPOSALS_FROM = Bytes.utf8("proposals-from");
     public static final Bytes PROCESS_COUNT = Bytes.utf8("processes");
     public static final Bytes LAST_NODE = Bytes.utf8("last-node/");
+    private static final Bytes JOBS = Bytes.utf8("job/");
     public static final Bytes CAUSES = Bytes.utf8("cause/");
     public static final Bytes WORKERS = Bytes.utf8("worker/");
     public static final Bytes WORKERS_BY_LEASE = Bytes.utf8("worker-lease/");
@@ -410,6 +411,10 @@ public final class SystemKeys {
 
     public static Bytes lastNode(String process) {
         return named(LAST_NODE, process);
+    }
+
+    public static Bytes job(String process) {
+        return named(JOBS, process);
     }
 
     public static Bytes cause(String process) {

@@ -106,6 +106,7 @@ final class ProcessHandler {
             run.own(AccessKind.PROCESS, update.name());
         }
         List<Placement> outdated = restarts ? Processes.placements(run.map(), update.name()) : List.of();
+        JobHandler.updated(run, found.get(), after);
         apply(run, submission, found.get().withSpecification(after), outdated);
         return new Outcome.ProcessStored(run.revision(), false);
     }
@@ -127,6 +128,7 @@ final class ProcessHandler {
                 .forEach(item -> remove(run, Keyspace.RECORD, Processes.recordKey(name, item.key()), changes));
         run.map().removeCell(SystemKeys.handedOver(name));
         run.map().removeCell(SystemKeys.lastNode(name));
+        run.map().removeCell(SystemKeys.job(name));
         run.disown(AccessKind.PROCESS, name);
         SystemKeys.putNumber(
                 run.map(), SystemKeys.PROCESS_COUNT, SystemKeys.number(run.map(), SystemKeys.PROCESS_COUNT, 1) - 1);
@@ -170,6 +172,7 @@ final class ProcessHandler {
             return new Outcome.ProcessSteered(process.revision());
         }
         List<Change> changes = new ArrayList<>();
+        JobHandler.dropRequest(run, process.name());
         write(run, submission, process.steered(false, process.target(), process.avoid()), changes);
         placements.stream().filter(each -> each.stage().isOver()).forEach(each -> remove(run, each, changes));
         run.commit(submission.author(), changes);
@@ -237,7 +240,7 @@ final class ProcessHandler {
 
     // -- records --------------------------------------------------------------------------------------------------
 
-    private static Outcome putRecord(BatchContext run, Submission submission, ProcessCommand.PutRecord put) {
+    static Outcome putRecord(BatchContext run, Submission submission, ProcessCommand.PutRecord put) {
         boolean own = submission.fences().stream()
                 .anyMatch(fence ->
                         fence.kind().equals(Processes.FENCE) && fence.name().equals(put.name()));

@@ -1,5 +1,6 @@
 package dev.parley.store.state;
 
+import dev.parley.store.command.JobCommand;
 import dev.parley.store.command.AccessCommand;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Command.ClientCommand;
@@ -194,6 +195,7 @@ public final class StateMachine {
             case WithCensus counted -> decide(run, submission, counted.command(), precondition);
             case ProcessCommand process -> ProcessHandler.decide(run, submission, process, precondition);
             case AccessCommand access -> AccessHandler.decide(run, submission, access, precondition);
+            case JobCommand job -> JobHandler.decide(run, submission, job);
             case HookCommand hook -> HookHandler.decide(run, author, hook, precondition);
             case QuotaCommand quota -> QuotaHandler.decide(run, author, quota, precondition);
             case Command.WhenMatches when -> decide(run, submission, when.command(), when.precondition());

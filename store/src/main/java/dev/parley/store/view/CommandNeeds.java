@@ -1,5 +1,6 @@
 package dev.parley.store.view;
 
+import dev.parley.store.command.JobCommand;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
@@ -69,6 +70,8 @@ public record CommandNeeds(MapView view, long revision, String user) {
             case EmergencyOverride override -> ofEmergency(of(override.command()));
             case WithCensus counted -> of(counted.command());
             case ProcessCommand process -> of(process);
+            case JobCommand.RequestRun request -> List.of(Need.of(Verb.WRITE, AccessKind.PROCESS, request.name()));
+            case JobCommand.RunRecord record -> of(record.put());
             // A hook is told of the whole cluster, so whoever makes one must be allowed to read that.
             case HookCommand.Save put ->
                 List.of(Need.of(Verb.MANAGE, AccessKind.HOOK, put.id()), Need.ofCluster(Verb.READ));

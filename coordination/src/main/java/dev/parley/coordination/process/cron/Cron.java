@@ -1,5 +1,7 @@
 package dev.parley.coordination.process.cron;
 
+import dev.parley.coordination.process.JobLog;
+import dev.parley.store.view.JobStatus;
 import dev.parley.coordination.process.Effects;
 import dev.parley.coordination.process.Kind.Fault;
 import dev.parley.coordination.process.Kinds;
@@ -36,6 +38,7 @@ public final class Cron implements ProcessFactory {
     private static final long TIMEOUT_MILLIS = 60_000;
 
     private final Actions actions;
+    private final JobLog jobs;
     private final LongSupplier epochMillis;
     private final Supplier<UUID> ids;
 
@@ -43,8 +46,9 @@ public final class Cron implements ProcessFactory {
      * @param epochMillis the wall clock, which says when a tick is due
      * @param ids random
      */
-    public Cron(Actions actions, LongSupplier epochMillis, Supplier<UUID> ids) {
+    public Cron(Actions actions, JobLog jobs, LongSupplier epochMillis, Supplier<UUID> ids) {
         this.actions = actions;
+        this.jobs = jobs;
         this.epochMillis = epochMillis;
         this.ids = ids;
     }
@@ -129,13 +133,17 @@ public final class Cron implements ProcessFactory {
             this.instance = instance;
             this.plan = plan;
             this.action = action;
-            this.ledger = new TickRecords(instance.effects());
+            this.ledger = new TickRecords(instance.effects(), jobs, instance.assignment());
         }
 
         @Override
         public boolean quiesce() {
             quiescing = true;
             return !inRun;
+        }
+
+        private JobStatus status() {
+            return jobs.status(instance.assignment().name());
         }
 
         private Instant now() {
@@ -146,13 +154,19 @@ public final class Cron implements ProcessFactory {
         public void run() {
             Instant began = now();
             if (plan.schedule().isEmpty()) {
-                instance.say("the schedule matches no valid date, so the job will never run");
+                instance.say("the schedule matches no valid date, so the job will never run by itself");
             }
             forget();
             List<Tick> recorded = recover();
-            Instant last = recorded.isEmpty() ? began : recorded.getLast().at();
+            Instant last = TickPlan.resumeAfter(recorded, Instant.ofEpochMilli(status().changedAtMillis()), began);
             int missed = 0;
             while (!instance.isStopping()) {
+                if (status().runRequested()) {
+                    claimAndRun(claimed(Tick.manualTime(now()), 1), 0);
+                }
+                if (instance.isStopping()) {
+                    break;
+                }
                 switch (plan.next(last, now())) {
                     case Step.Run(Instant tick) -> {
                         if (claimAndRun(claimed(tick, 1).afterMissed(missed), 0)) {
@@ -242,7 +256,7 @@ public final class Cron implements ProcessFactory {
         }
 
         private void runClaimed(Recorded claim) {
-            if (claim.tick().attempt() == 1 && plan.isTooLate(claim.tick().at(), now())) {
+            if (claim.tick().attempt() == 1 && !claim.tick().isManual() && plan.isTooLate(claim.tick().at(), now())) {
                 instance.say("tick " + claim.tick().at() + " was skipped: claiming the run took too long");
                 write(claim.tick().ended(Tick.State.SKIPPED, "claiming the run took too long"), claim.revision());
                 return;

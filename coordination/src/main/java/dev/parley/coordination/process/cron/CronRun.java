@@ -17,8 +17,9 @@ import java.util.Optional;
  * @param missed runs just before this one that were left out, because they would have started too late
  * @param node where it was started last
  * @param result what came of it, for people; empty while it is started
+ * @param manual whether a user asked for it
  */
-public record CronRun(Instant at, String state, int attempt, int missed, String node, String result) {
+public record CronRun(Instant at, String state, int attempt, int missed, String node, String result, boolean manual) {
     /** All that are remembered of a process, newest first; none for a process of another kind. */
     public static List<CronRun> of(MapView view, String process) {
         return Processes.records(view, process, Tick.PREFIX, Limits.RECORDS_PER_PROCESS_MAX).reversed().stream()
@@ -31,6 +32,6 @@ public record CronRun(Instant at, String state, int attempt, int missed, String 
     private static CronRun of(Tick tick) {
         String state =
                 tick.state() == Tick.State.CLAIMED ? "started" : tick.state().text();
-        return new CronRun(tick.at(), state, tick.attempt(), tick.missed(), tick.node(), tick.result());
+        return new CronRun(tick.at(), state, tick.attempt(), tick.missed(), tick.node(), tick.result(), tick.isManual());
     }
 }

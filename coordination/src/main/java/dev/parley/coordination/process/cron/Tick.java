@@ -1,5 +1,6 @@
 package dev.parley.coordination.process.cron;
 
+import java.time.temporal.ChronoUnit;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -47,6 +48,18 @@ record Tick(Instant at, State state, String claim, int attempt, int missed, long
         return new Tick(at, State.CLAIMED, claim, attempt, 0, token, node, "");
     }
 
+    /**
+     * The time of a run that a user asked for. Scheduled runs are due at whole seconds and manual runs never are, so a service that
+     * deduplicates runs by their time cannot confuse the two.
+     */
+    static Instant manualTime(Instant now) {
+        return now.getNano() == 0 ? now.plusMillis(1) : now;
+    }
+
+    boolean isManual() {
+        return at.getNano() != 0;
+    }
+
     Tick afterMissed(int count) {
         return new Tick(at, state, claim, attempt, count, token, node, result);
     }
@@ -57,7 +70,7 @@ record Tick(Instant at, State state, String claim, int attempt, int missed, long
 
     /** Keys are in the order of time. */
     String key() {
-        return keyOf(at);
+        return isManual() ? keyOf(at.truncatedTo(ChronoUnit.SECONDS)) + "/" + at.toEpochMilli() : keyOf(at);
     }
 
     static String keyOf(Instant at) {

@@ -83,9 +83,26 @@ record TickPlan(Schedule schedule, Duration catchUp, Unfinished unfinished, int 
         return tick.isAfter(now.plus(CLOCKS_DIFFER_MAX));
     }
 
+    /**
+     * The time after which a new instance looks for due ticks.
+     *
+     * @param ticks oldest first
+     * @param changedAt when the job's arguments last changed; ticks before that time are neither run nor counted as missed
+     */
+    static Instant resumeAfter(List<Tick> ticks, Instant changedAt, Instant now) {
+        Instant last = newestScheduled(ticks).map(Tick::at).orElse(now);
+        Instant changed = changedAt.isAfter(now) ? now : changedAt;
+        return changed.isAfter(last) ? changed : last;
+    }
+
+    private static Optional<Tick> newestScheduled(List<Tick> ticks) {
+        return ticks.reversed().stream().filter(tick -> !tick.isManual()).findFirst();
+    }
+
     /** The tick to go on after: the newest that is recorded, unless a clock that was ahead has run it. */
     static Instant last(List<Tick> ticks, Instant now) {
         return ticks.stream()
+                .filter(tick -> !tick.isManual())
                 .map(Tick::at)
                 .filter(at -> !isAhead(at, now))
                 .max(Comparator.naturalOrder())
@@ -108,12 +125,15 @@ record TickPlan(Schedule schedule, Duration catchUp, Unfinished unfinished, int 
         List<Tick> over = ticks.stream().filter(open.negate()).toList();
         List<Tick> early = over.stream().filter(tick -> isAhead(tick.at(), now)).toList();
         List<Tick> past = over.subList(0, over.size() - early.size());
-        int room = Limits.RECORDS_PER_PROCESS_MAX - 1 - (ticks.size() - over.size());
+        // Manual runs must not push out the newest scheduled tick, whose record keeps it from running twice.
+        List<Tick> pinned = newestScheduled(past).filter(tick -> past.getLast().isManual()).stream().toList();
+        int room = Limits.RECORDS_PER_PROCESS_MAX - 1 - (ticks.size() - over.size()) - pinned.size();
         int pastKept = Math.clamp(room, 0, Math.min(history, past.size()));
         int earlyKept = Math.clamp(room - pastKept, 0, Math.min(history, early.size()));
         return Stream.concat(
                         past.subList(0, past.size() - pastKept).stream(),
                         early.subList(0, early.size() - earlyKept).stream())
+                .filter(tick -> !pinned.contains(tick))
                 .toList();
     }
 }

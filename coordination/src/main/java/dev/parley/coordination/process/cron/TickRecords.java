@@ -1,5 +1,10 @@
 package dev.parley.coordination.process.cron;
 
+import dev.parley.coordination.process.Assignment;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.command.JobCommand;
+import dev.parley.coordination.process.JobLog;
+import dev.parley.store.data.Key;
 import dev.parley.coordination.process.Effects;
 import dev.parley.coordination.process.Effects.Area;
 import dev.parley.coordination.process.Effects.Effect;
@@ -15,9 +20,13 @@ final class TickRecords {
     private static final int RECORDS_MAX = 2_000;
 
     private final Effects effects;
+    private final JobLog jobs;
+    private final Assignment assignment;
 
-    TickRecords(Effects effects) {
+    TickRecords(Effects effects, JobLog jobs, Assignment assignment) {
         this.effects = effects;
+        this.jobs = jobs;
+        this.assignment = assignment;
     }
 
     /** A tick with the revision of its record. */
@@ -59,14 +68,26 @@ final class TickRecords {
      * same tick, it finds its own earlier write.
      */
     Written write(Tick tick, long onlyAt) {
-        Write write = new Write(Area.RECORDS, tick.key(), Optional.of(tick.encoded()), JSON, OptionalLong.of(onlyAt));
-        return switch (effects.write(write)) {
+        return switch (submit(tick, onlyAt)) {
             case Effect.Done(long revision) -> new Written.Yes(new Recorded(tick, revision));
             case Effect.Fenced fenced -> throw new Superseded();
             case Effect.Changed(long revision) -> look(tick);
             case Effect.Refused(String reason) -> new Written.Unclear(reason);
             case Effect.Unknown unknown -> new Written.Unclear("the outcome of the write is unknown");
         };
+    }
+
+    private Effect submit(Tick tick, long onlyAt) {
+        String name = assignment.name();
+        Key id = Key.of(tick.key());
+        byte[] json = tick.encoded();
+        if (tick.state() != Tick.State.CLAIMED) {
+            boolean succeeded = tick.state() == Tick.State.DONE;
+            return jobs.write(assignment, new JobCommand.FinishRun(name, id, Bytes.wrap(json), onlyAt, tick.at().toEpochMilli(), succeeded, tick.result()));
+        }
+        return tick.isManual() && tick.attempt() == 1
+                ? jobs.write(assignment, new JobCommand.ClaimRequestedRun(name, id, Bytes.wrap(json)))
+                : effects.write(new Write(Area.RECORDS, tick.key(), Optional.of(json), JSON, OptionalLong.of(onlyAt)));
     }
 
     private Written look(Tick tick) {

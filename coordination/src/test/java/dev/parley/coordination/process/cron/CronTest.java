@@ -1,5 +1,10 @@
 package dev.parley.coordination.process.cron;
 
+import dev.parley.coordination.process.Assignment;
+import dev.parley.coordination.process.Effects;
+import dev.parley.store.command.JobCommand;
+import dev.parley.coordination.process.JobLog;
+import dev.parley.store.view.JobStatus;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -44,6 +49,7 @@ class CronTest {
     private final MemoryEffects effects = new MemoryEffects();
     private final CountDownLatch hold = new CountDownLatch(1);
     private volatile boolean holding;
+    private volatile JobStatus job = JobStatus.INITIAL;
     private volatile int status = 200;
     private final TestService service = new TestService(body -> {
         if (holding) {
@@ -64,6 +70,7 @@ class CronTest {
                     calls,
                     Map.of("list", new AllowedCommand("list", List.of("ls", "{what}"))),
                     programs),
+            new MemoryJobLog(),
             now::get,
             UUID::randomUUID));
     private final List<RunningProcess> started = new ArrayList<>();
@@ -286,5 +293,56 @@ class CronTest {
         start(8, "");
         awaitStates("done", "done", "done");
         assertEquals(List.of(6L, 7L, 8L), ticks().stream().map(Tick::token).toList());
+    }
+
+    private final class MemoryJobLog implements JobLog {
+        @Override
+        public JobStatus status(String name) {
+            return job;
+        }
+
+        @Override
+        public Effects.Effect write(Assignment instance, JobCommand.RunRecord record) {
+            if (record instanceof JobCommand.ClaimRequestedRun) {
+                job = job.withRunRequested(false);
+            }
+            return effects.write(Effects.Write.of(Area.RECORDS, record.id().toString(), record.json().toArray()).onlyAt(record.onlyAt()));
+        }
+    }
+
+    @Test
+    void aRequestedRunHappensOnceAndDoesNotReplaceTheTickOfTheSameInstant() {
+        recordNoon();
+        effects.loseAnswers(true);
+        now.set(NOON.plusSeconds(1).toEpochMilli());
+        job = job.withRunRequested(true);
+        start(7, "");
+
+        awaitStates("done", "done", "done");
+        assertEquals(List.of(NOON, NOON.plusSeconds(1), NOON.plusMillis(1_001)), ticks().stream().map(Tick::at).toList());
+        assertEquals(2, service.told().size());
+    }
+
+    @Test
+    void manualRunsNeitherEvictNorAdvanceThePositionInTheSchedule() {
+        recordNoon();
+        record(Tick.claimed(NOON.plusMillis(1_500), "other", 1, 6, "n0").ended(Tick.State.DONE, ""));
+        now.set(NOON.plusMillis(1_900).toEpochMilli());
+        start(7, ",\"history\":1");
+
+        await().atMost(LONG).until(() -> service.told().size() == 1);
+        assertTrue(service.told().getFirst().contains("12:00:01Z"));
+    }
+
+    @Test
+    void aChangedScheduleDoesNotCatchUpOnTheTimeBeforeTheChange() {
+        recordNoon();
+        job = job.withChangeAt(NOON.plusMillis(3_600_500).toEpochMilli());
+        now.set(NOON.plusMillis(3_601_100).toEpochMilli());
+        start(7, "");
+
+        awaitStates("done", "done");
+        assertEquals(NOON.plusSeconds(3_601), ticks().getLast().at());
+        assertEquals(0, ticks().getLast().missed());
     }
 }

@@ -67,6 +67,7 @@ public enum ProblemType {
     LOCK_HELD(409, "lock-held", "Another client holds the lock"),
     NOT_HOLDER(409, "not-holder", "The lock is not held with this token"),
     NAME_TAKEN(409, "name-taken", "The name is already in use"),
+    RUN_REFUSED(409, "run-refused", "The process cannot be run now"),
     PROCESS_IMMOVABLE(409, "process-immovable", "The process cannot be moved"),
     ROLLED_BACK(409, "rolled-back", "The whole batch was rolled back"),
     PATH_CONFLICT(409, "path-conflict", "A configuration entry cannot be below another one"),

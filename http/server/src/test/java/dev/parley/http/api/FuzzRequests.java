@@ -42,6 +42,8 @@ final class FuzzRequests {
             "/v1/config-secrets",
             "/v1/config-secrets/a/b/c",
             "/v1/config-trials",
+            "/v1/processes/p:update",
+            "/v1/processes/p:run",
             "/v1/config-protections",
             "/v1/config-freezes",
             "/v1/config-reviews",

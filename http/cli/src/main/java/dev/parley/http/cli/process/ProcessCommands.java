@@ -1,5 +1,6 @@
 package dev.parley.http.cli.process;
 
+import java.util.function.Function;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
@@ -17,18 +18,21 @@ import picocli.CommandLine.Parameters;
 
 /** {@code parley process}: singletons and other processes. */
 public final class ProcessCommands {
-    private static final String PROCESSES = "/v1/processes/";
+    static final String PROCESSES = "/v1/processes/";
+    private static final int SHOWN_CHARS_MAX = 60;
 
     private ProcessCommands() {}
 
     public static CommandLine line() {
         return CommandGroup.of(
                 "process",
-                "Manages the processes that the cluster keeps running.",
+                "Manages singletons, cron jobs and other supervised processes.",
                 new ListProcesses(),
                 new Get(),
                 new ProcessLogsCommand(),
                 new Start(),
+                new ProcessUpdateCommand(),
+                new ProcessRunCommand(),
                 CommandGroup.named(
                         "stop",
                         "Stops a process, but keeps its specification so that it can be restarted.",
@@ -56,7 +60,7 @@ public final class ProcessCommands {
         @Override
         public void run() {
             Listing processes = Listing.table(
-                    ProcessCommands::line, "name", "kind", "state", "node", "token", "restarts", "last_failure");
+                    ProcessCommands::line, "name", "kind", "state", "node", "token", "restarts", "last_failure", "warning");
             String after = "";
             do {
                 NodeAnswer reply = get("/v1/processes?limit=1000" + after);
@@ -86,8 +90,6 @@ public final class ProcessCommands {
             description =
                     "Starts a singleton (a process with one instance in the cluster), and waits until it is running.")
     static final class Start extends AskingCommand {
-        private static final int SHOWN_CHARS_MAX = 60;
-
         @Option(
                 names = "--spec",
                 paramLabel = "<json>",
@@ -111,22 +113,23 @@ public final class ProcessCommands {
 
         @Override
         public void run() {
-            ObjectNode body = object("--spec", specification);
+            ObjectNode body = object("--spec", specification, this::usageError);
             body.put("name", name).put("kind", kind);
             if (!body.has("arguments")) {
-                body.set("arguments", object("--arguments", arguments));
+                body.set("arguments", object("--arguments", arguments, this::usageError));
             }
             NodeAnswer reply = post("/v1/singletons", body);
             print(reply, line(reply.json()));
         }
 
-        /** Read as bytes, because what comes out of a file may begin with a byte order mark. */
-        private ObjectNode object(String option, String text) {
-            if (Endpoint.readJson(text.getBytes(StandardCharsets.UTF_8)) instanceof ObjectNode object) {
-                return object;
-            }
-            throw usageError(option + " must be a JSON object, but was " + Texts.shortened(text, SHOWN_CHARS_MAX));
+    }
+
+    /** Read as bytes, because what comes out of a file may begin with a byte order mark. */
+    static ObjectNode object(String option, String text, Function<String, RuntimeException> usageError) {
+        if (Endpoint.readJson(text.getBytes(StandardCharsets.UTF_8)) instanceof ObjectNode object) {
+            return object;
         }
+        throw usageError.apply(option + " must be a JSON object, but was " + Texts.shortened(text, SHOWN_CHARS_MAX));
     }
 
     @Command

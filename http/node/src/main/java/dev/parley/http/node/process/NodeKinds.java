@@ -1,5 +1,6 @@
 package dev.parley.http.node.process;
 
+import dev.parley.coordination.process.ReplicaJobLog;
 import dev.parley.coordination.outgoing.OutgoingPost;
 import dev.parley.coordination.process.Kind;
 import dev.parley.coordination.process.Kinds;
@@ -42,7 +43,7 @@ final class NodeKinds implements AutoCloseable {
         List<Kind> all = new ArrayList<>(List.of(
                 new CommandKind(config.commands(), programs),
                 callbacks,
-                InstalledKinds.of(new Cron(actions, ambient.epochMillis(), ambient.ids()))));
+                InstalledKinds.of(new Cron(actions, new ReplicaJobLog(replica), ambient.epochMillis(), ambient.ids()))));
         all.addAll(plugins);
         this.kinds = InstalledKinds.with(all);
     }

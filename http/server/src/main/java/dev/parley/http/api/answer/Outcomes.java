@@ -274,6 +274,8 @@ public final class Outcomes {
                         ProblemType.NO_SUCH_ROLLOUT,
                         "Roll-out " + rollout + " does not exist, or its record is no longer kept.");
             case Outcome.ProtectionRefused protection -> ProtectionAnswers.problem(protection, asked);
+            case Outcome.ProcessNameTaken(String name) when asked.unconditional() instanceof ProcessCommand.UpdateProcess -> ProcessAnswers.kindDiffers(name);
+            case Outcome.RunRefused run -> ProcessAnswers.problem(run);
             case Outcome.ProcessRefused process -> ProcessAnswers.problem(process);
             case Outcome.HookUnknown(String id) -> Problem.of(ProblemType.NO_SUCH_HOOK, "There is no hook " + id + ".");
             case Outcome.QuotaUnknown(var prefix) -> QuotaAnswers.unknown(prefix);
@@ -324,6 +326,7 @@ public final class Outcomes {
             case QuotaCommand.DeleteQuota delete -> Optional.of(new Outcome.QuotaUnknown(delete.prefix()));
             case ConfigCommand.DeleteSchema delete -> Optional.of(new Outcome.SchemaUnknown(delete.prefix()));
             case ProcessCommand.DeleteProcess delete -> Optional.of(new Outcome.ProcessUnknown(delete.name()));
+            case ProcessCommand.UpdateProcess update -> Optional.of(new Outcome.ProcessUnknown(update.name()));
             case ProcessCommand.SteerProcess steer -> Optional.of(new Outcome.ProcessUnknown(steer.name()));
             default -> Optional.empty();
         };

@@ -28,6 +28,8 @@ final class EventSentences {
             process_finished       The process {name} finished[ on node {node}]
             process_stopped        The process {name} stopped[ on node {node}]
             process_worker_unconfirmed  A replaced worker of the process {name} may still be running[: {reason}]
+            process_run_failed     A run of the job {name} failed[ on node {node}] (failure {failures} in a row)[: {reason}]
+            process_run_recovered  The job {name} succeeded again after {failed_runs}
             redistribution_begun   The cluster began to redistribute {instances}
             redistribution_ended   The cluster finished redistributing processes
             rollout_started        Roll-out {rollout} of {paths}[ by {author}][ (“{comment}”)] started
@@ -147,6 +149,7 @@ final class EventSentences {
             case "node" -> event.node();
             case "peer" -> event.field("node");
             case "size" -> counted(field, "node");
+            case "failed_runs" -> counted(event.field("failures"), "failed run");
             case "restarts" -> counted(field, "time");
             case "instances" -> counted(field, "process instance");
             case "stage" -> field.replace("/", " of ");

@@ -41,6 +41,7 @@ public final class Meters {
     private final Map<Kind, Timer> requests = new ConcurrentHashMap<>();
     private final MultiGauge trimHeldBy;
     private final Replica replica;
+    private final ProcessMeters processes;
     private final LastHour lastHour = new LastHour(new LastHour.Reading(0, 0, 0, 0, 0, 0));
 
     /** Requests that are counted together. */
@@ -115,6 +116,7 @@ public final class Meters {
         trimHeldBy = MultiGauge.builder("parley.trim.held.by")
                 .description("Set to 1 for each lagging node that prevents the log from being trimmed.")
                 .register(registry);
+        processes = new ProcessMeters(registry, replica);
         DiskMeters.register(registry, facts);
         new JvmMemoryMetrics().bindTo(registry);
         new JvmThreadMetrics().bindTo(registry);
@@ -189,6 +191,7 @@ public final class Meters {
                 .<MultiGauge.Row<?>>map(node -> MultiGauge.Row.of(Tags.of("node", node), 1))
                 .toList();
         trimHeldBy.register(rows, true);
+        processes.refresh();
         // On a virtual thread Java's BufferedWriter copies all it holds for each character, 17 MB for one answer.
         return CompletableFuture.supplyAsync(registry::scrape).join();
     }

@@ -1,5 +1,7 @@
 package dev.parley.http.api.process;
 
+import dev.parley.store.view.Workers;
+import dev.parley.store.view.JobStatus;
 import dev.parley.coordination.process.ProcessStatus;
 import dev.parley.coordination.process.ProcessStatus.Instance;
 import dev.parley.coordination.process.cron.CronRun;
@@ -54,6 +56,8 @@ final class ProcessJson {
             standing.instances().forEach(instance -> instance(json, instance));
             json.endArray();
         }
+        troubles(json, standing);
+        standing.job().ifPresent(job -> job(json, job));
         runs.ifPresent(all -> {
             json.name("runs").array();
             all.forEach(run -> run(json, run));
@@ -64,12 +68,43 @@ final class ProcessJson {
         json.end();
     }
 
+    /** Writes the fields that a healthy process does not have. */
+    private static void troubles(JsonWriter json, ProcessStatus status) {
+        status.warning().ifPresent(warning -> json.name("warning").text(warning));
+        status.pendingReason().ifPresent(reason -> json.name("reason").text(reason));
+        if (status.failures() > 0) {
+            json.name("failures").number(status.failures());
+        }
+        if (!status.unconfirmedWorkers().isEmpty()) {
+            json.name("unconfirmed_workers").array();
+            for (Workers.Worker worker : status.unconfirmedWorkers()) {
+                json.object().name("token").number(worker.token());
+                json.name("node").text(worker.node());
+                json.name("reason").text(worker.obstacle()).end();
+            }
+            json.endArray();
+        }
+    }
+
+    private static void job(JsonWriter json, JobStatus job) {
+        json.name("run_requested").bool(job.runRequested());
+        job.lastRun().ifPresent(run -> {
+            json.name("last_run").object().name("at").text(Times.format(run.atMillis()));
+            json.name("succeeded").bool(!run.failed());
+            json.name("result").text(run.result());
+            json.name("consecutive_failures").number(run.failures()).end();
+        });
+    }
+
     private static void run(JsonWriter json, CronRun run) {
         json.object().name("at").text(Times.format(run.at().toEpochMilli()));
         json.name("state").text(run.state());
         json.name("node").text(run.node());
         json.name("attempt").number(run.attempt());
         json.name("missed").number(run.missed());
+        if (run.manual()) {
+            json.name("manual").bool(true);
+        }
         json.name("result");
         if (run.result().isEmpty()) {
             json.nothing();

@@ -1,5 +1,10 @@
 package dev.parley.http.api.process;
 
+import dev.parley.store.view.LiveMembers;
+import dev.parley.http.message.ProblemType;
+import dev.parley.coordination.process.Requirements;
+import java.util.function.BiFunction;
+import dev.parley.store.command.JobCommand;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.process.Kind;
 import dev.parley.coordination.process.ProcessStatus;
@@ -77,6 +82,10 @@ public final class ProcessResource implements Resource {
                                 RouteRights.named(AccessKind.PROCESS),
                                 AuditClass.CONTROL)
                         .post("migrate the process <name>", ctx -> steer(ctx, Wish.MIGRATE)),
+                Route.conditional("/v1/processes/<name>:update", RouteRights.named(AccessKind.PROCESS), AuditClass.CONTROL)
+                        .post("update the process <name>", this::update),
+                Route.replicated("/v1/processes/<name>:run", RouteRights.named(AccessKind.PROCESS), AuditClass.CONTROL)
+                        .post("request a run of the job <name>", this::run),
                 Route.conditional("/v1/processes/<name>", RouteRights.named(AccessKind.PROCESS), AuditClass.CONTROL)
                         .put("save the process <name>", this::put)
                         .get("read the process <name>", this::get)
@@ -92,6 +101,14 @@ public final class ProcessResource implements Resource {
     // -- registering ----------------------------------------------------------------------------------------------
 
     private Answer put(Context ctx) {
+        return save(ctx, ProcessCommand.PutProcess::new);
+    }
+
+    private Answer update(Context ctx) {
+        return save(ctx, ProcessCommand.UpdateProcess::new);
+    }
+
+    private Answer save(Context ctx, BiFunction<String, ProcessSpecification, Command.Conditional> commandOf) {
         ApiRequest request = ApiRequest.of(ctx);
         String name = ResourceNames.ofPath(ctx.pathParam("name"));
         Duration timeout = request.onlyTimeout();
@@ -108,7 +125,7 @@ public final class ProcessResource implements Resource {
                         desk.kinds(),
                         false,
                         List.of()));
-        Command command = conditions.before(new ProcessCommand.PutProcess(name, specification));
+        Command command = conditions.before(commandOf.apply(name, specification));
         Result result = request.replica().submit(companions.submission(command, request, content), timeout);
         Outcome.ProcessStored stored = stored(result, command);
         Answer answer = answer(request, name, stored, ProcessWait.Goal.REGISTERED, waiting.deadline(timeout));
@@ -204,7 +221,36 @@ public final class ProcessResource implements Resource {
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(BODY_BYTES_MAX);
         String node = content.size() == 0 ? "" : JsonObject.read(request, content, body -> node(body, wish));
+        if (!node.isEmpty()) {
+            requireAbilities(request, name, node);
+        }
         Command command = conditions.before(new ProcessCommand.SteerProcess(name, wish, node));
+        return companions.write(request.replica(), command, request, content, timeout);
+    }
+
+    /** The state machine checks only a target's labels, because it cannot parse the arguments that name a command or a host. */
+    private static void requireAbilities(ApiRequest request, String name, String node) {
+        request.replica().view().ifPresent(view -> {
+            try (view) {
+                Optional<String> lack = LiveMembers.find(view, node)
+                        .filter(member -> !member.abilities().isEmpty())
+                        .flatMap(member -> Processes.find(view, name).flatMap(process -> Requirements.of(process.specification()).unmetBy(member)));
+                if (lack.isPresent()) {
+                    throw Problem.of(ProblemType.PROCESS_IMMOVABLE, "Process " + name + " cannot be moved: " + lack.get() + ".").header(Answer.REVISION, view.position().revision());
+                }
+            }
+        });
+    }
+
+    private Answer run(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        Command command = new JobCommand.RequestRun(ResourceNames.ofPath(ctx.pathParam("name")));
+        Duration timeout = request.onlyTimeout();
+        WriteHeaders companions = WriteHeaders.of(request);
+        Bytes content = request.body(BODY_BYTES_MAX);
+        if (content.size() > 0) {
+            JsonObject.read(request, content, body -> body.only(List.of()));
+        }
         return companions.write(request.replica(), command, request, content, timeout);
     }
 

@@ -56,6 +56,7 @@ class OpenApiTest {
             Map.entry("POST /v1/access/sessions", "sign-in-refused"),
             Map.entry("POST /v1/config-rollouts/<id>:abort", "superseded"),
             Map.entry("POST /v1/config-trials", "no-such-rollout"),
+            Map.entry("POST /v1/processes/<name>:run", "no-such-process"),
             Map.entry("POST /v1/processes/<name>:migrate", "process-immovable"),
             Map.entry("POST /v1/members/<id>:promote", "voter-change-refused"),
             Map.entry("POST /v1/members/<id>:demote", "voter-change-refused"),

@@ -463,4 +463,32 @@ final class ProcessResourceTest {
                 "idempotency-key-reused",
                 server.post("/v1/singletons", heartbeat("idem", ",\"tags\":[\"a\"]"), key));
     }
+
+    @Test
+    void anUpdateReplacesTheSpecificationUnlessItIsRefused() {
+        long token = singleton("updated", "").json().path("token").asLong();
+        String path = "/v1/processes/updated";
+        String changed = specification("elsewhere", "");
+
+        assertProblem(409, "name-taken", server.put(path, changed));
+        assertProblem(412, "precondition-failed", server.send("POST", path + ":update", changed, "If-Match: \"1\""));
+        assertProblem(404, "no-such-process", server.send("POST", "/v1/processes/mistyped:update", changed, "If-Match: \"1\""));
+        assertEquals(List.of("/arguments/key"), faults(server.post(path + ":update", "{\"kind\":\"heartbeat\"}")));
+        assertTrue(server.post(path + ":update", "{\"kind\":\"crashing\"}").body().contains("The kind of the process"));
+        assertProblem(409, "run-refused", server.post(path + ":run", ""));
+        assertEquals(token, server.get(path).json().path("token").asLong());
+
+        assertEquals(200, server.post(path + ":update", changed).status());
+        ProcessNode.await(() -> server.get("/v1/kv/beats/elsewhere").status() == 200);
+        assertTrue(server.get("/v1/kv/beats/elsewhere").json().path("token").asLong() > token);
+    }
+
+    @Test
+    void aFailedProcessHasAWarningUntilItIsStopped() {
+        server.put("/v1/processes/warned", "{\"kind\":\"crashing\",\"restart\":\"temporary\"}");
+        assertTrue(await("warned", "failed").path("warning").asText().contains("crashed on purpose"));
+
+        server.post("/v1/processes/warned:stop", "");
+        assertFalse(await("warned", "stopped").has("warning"));
+    }
 }

@@ -28,6 +28,8 @@ public final class CommentOption {
             "parley issuer put",
             "parley issuer remove",
             "parley process start",
+            "parley process update",
+            "parley process run",
             "parley process stop",
             "parley process restart",
             "parley process migrate",

@@ -14,8 +14,8 @@ public final class Listing {
     private static final int LAST_CHARS_MAX = 60;
 
     private static final int OTHER_CHARS_MAX = 256;
-    /** Columns with old values, which are cut as short as the new value in the last column. */
-    private static final Set<String> OLD_VALUES = Set.of("previous", "reverted");
+    /** Other columns with long texts, which are cut as short as the last column. */
+    private static final Set<String> LONG_TEXTS = Set.of("previous", "reverted", "last_failure");
 
     private static final Set<String> STATES = Set.of("state", "status", "level");
 
@@ -84,7 +84,7 @@ public final class Listing {
     private List<String> cells(JsonNode item) {
         List<String> cells = new ArrayList<>();
         for (String column : columns) {
-            int charsMax = cells.size() == columns.size() - 1 || OLD_VALUES.contains(column)
+            int charsMax = cells.size() == columns.size() - 1 || LONG_TEXTS.contains(column)
                     ? LAST_CHARS_MAX
                     : OTHER_CHARS_MAX;
             cells.add(Texts.shortened(Fields.cell(item.at("/" + column.replace('.', '/'))), charsMax));

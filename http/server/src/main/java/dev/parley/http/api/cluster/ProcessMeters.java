@@ -1,0 +1,70 @@
+package dev.parley.http.api.cluster;
+
+import java.util.EnumMap;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import java.util.Map;
+import dev.parley.store.data.MapView;
+import io.micrometer.core.instrument.MeterRegistry;
+import dev.parley.coordination.process.ProcessStatus;
+import dev.parley.store.view.Processes;
+import dev.parley.store.replica.Replica;
+import dev.parley.coordination.process.ProcessStatus.State;
+import io.micrometer.core.instrument.Gauge;
+
+/** Counts the cluster's processes. No label names a process, because a reader of the metrics may not be allowed to see it. */
+final class ProcessMeters {
+    private static final Logger LOG = LoggerFactory.getLogger(ProcessMeters.class);
+    private static final int PAGE_SIZE = 256;
+
+    private record Counts(Map<State, Integer> byState, int unhealthy, int failingJobs) {}
+
+    private final Replica replica;
+    private volatile Counts counts = new Counts(Map.of(), 0, 0);
+
+    ProcessMeters(MeterRegistry registry, Replica replica) {
+        this.replica = replica;
+        for (State state : State.values()) {
+            Gauge.builder("parley.processes", () -> counts.byState().getOrDefault(state, 0))
+                    .description("Number of the cluster's processes in each state.")
+                    .tag("state", state.text())
+                    .register(registry);
+        }
+        Gauge.builder("parley.processes.unhealthy", () -> counts.unhealthy())
+                .description("Number of processes that have failed, lack a suitable node, or have a replaced worker that may still be running.")
+                .register(registry);
+        Gauge.builder("parley.jobs.failing", () -> counts.failingJobs())
+                .description("Number of cron jobs whose last run failed, and which are not stopped.")
+                .register(registry);
+    }
+
+    /** Counts once for all gauges of a scrape. A node that has no readable state keeps its last counts. */
+    void refresh() {
+        replica.view().ifPresent(view -> {
+            try (view) {
+                counts = count(view);
+            } catch (RuntimeException unreadable) {
+                // The other metrics matter most when the tables are damaged.
+                LOG.atWarn().setCause(unreadable).log("could not count the processes for the metrics");
+            }
+        });
+    }
+
+    private static Counts count(MapView view) {
+        Map<State, Integer> byState = new EnumMap<>(State.class);
+        int unhealthy = 0;
+        int failingJobs = 0;
+        List<Processes.Process> page = Processes.list(view, "", PAGE_SIZE);
+        while (!page.isEmpty()) {
+            for (Processes.Process process : page) {
+                ProcessStatus status = ProcessStatus.of(view, process);
+                byState.merge(status.state(), 1, Integer::sum);
+                unhealthy += status.instanceWarning().isPresent() ? 1 : 0;
+                failingJobs += status.runWarning().isPresent() ? 1 : 0;
+            }
+            page = Processes.list(view, page.getLast().name(), PAGE_SIZE);
+        }
+        return new Counts(byState, unhealthy, failingJobs);
+    }
+}
