@@ -23,13 +23,13 @@ function groupList(signal, go) {
       fill(list, items.length > 0 && table('Groups', [
         { name: 'Group', cell: ({ group }) => button(group, () => go({ name: group })) },
         { name: 'Members', kind: 'number', cell: ({ size }) => number(size) },
-      ], items), more && h('div.content.soft', 'These are the first 1,000 groups. Open any other group by its name.'));
+      ], items), more && empty('There are more groups', 'These are the first 1,000. Open any other group by its name.'));
     } catch (problem) {
       shown = '';
       if (!signal.aborted) fill(list, failure(problem));
     }
   });
-  return panel('Groups', h('div', h('div.content', opener('Group', go, 'A group exists while it has members.')), list));
+  return panel('Groups', h('div.content', opener('Group', go, 'A group exists while it has members.')), list);
 }
 
 export function groupView({ name, signal, go }) {

@@ -27,7 +27,7 @@ final class AuditSentenceTest {
                 Counted Created Deleted Demoted Finished Froze Joined Listed Loaded Looked Migrated Opened Paused Posted Previewed
                 Promoted Protected Published Ran Read Registered Rejected Released Removed Renewed Replaced Reported Requested Resealed
                 Resigned Restarted Restored Returned Revoked Rolled Saved Sealed Searched Sent Set Showed Signed Started Stopped
-                Submitted Tested Unfroze Watched""".split("\\s+")));
+                Submitted Tested Unfroze Updated Watched""".split("\\s+")));
         assertEquals(Set.of(), unread, "add these words here, or the correct forms to AuditOutcome");
     }
 
