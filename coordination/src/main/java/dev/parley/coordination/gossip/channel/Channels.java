@@ -49,6 +49,7 @@ public final class Channels implements PeerService, AutoCloseable {
     private final SortedMap<String, Topic> topics = new TreeMap<>();
     private final RetentionLimit retained = new RetentionLimit(MemoryBudget.CHANNELS.bytes());
     private final AtomicBoolean closed = new AtomicBoolean();
+    private volatile Optional<Thread> comparing = Optional.empty();
 
     private Channels(Mesh mesh, LongSupplier epochMillis) {
         this.mesh = mesh;
@@ -234,6 +235,7 @@ public final class Channels implements PeerService, AutoCloseable {
 
     /** A message may be lost with its connection, or for want of room: so everybody says now and then how far he is. */
     private void compare() {
+        comparing = Optional.of(Thread.currentThread());
         while (!closed.get()) {
             mesh.sendToAll(SERVICE, Priority.DATA, newest().encode());
             LockSupport.parkNanos(COMPARE_EVERY.toNanos());
@@ -244,6 +246,7 @@ public final class Channels implements PeerService, AutoCloseable {
     @Override
     public void close() {
         closed.set(true);
+        comparing.ifPresent(LockSupport::unpark);
         synchronized (topics) {
             topics.notifyAll();
         }

@@ -351,5 +351,6 @@ final class ChatReplication implements PeerService {
 
     void close() {
         closed.set(true);
+        LockSupport.unpark(comparing);
     }
 }

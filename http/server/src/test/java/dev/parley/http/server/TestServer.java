@@ -45,6 +45,7 @@ import dev.parley.store.replica.Replica.Reading;
 import dev.parley.store.replica.SingleNode;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.Hooks;
+import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -571,7 +572,7 @@ public final class TestServer implements AutoCloseable {
     public HttpReply raw(byte[] bytes, boolean head) {
         try (Socket socket = connect()) {
             Thread writer = Thread.ofVirtual().start(() -> write(socket, bytes));
-            HttpReply reply = HttpReply.read(socket.getInputStream(), head);
+            HttpReply reply = HttpReply.read(new BufferedInputStream(socket.getInputStream()), head);
             writer.join();
             return reply;
         } catch (IOException failure) {
@@ -631,10 +632,11 @@ public final class TestServer implements AutoCloseable {
         return new ArrayList<>(text.lines().toList());
     }
 
+    /** Cuts all connections, because a graceful stop waits a second for idle ones. For a graceful stop, close {@link #http} first. */
     @Override
     public void close() {
         try {
-            http.close();
+            http.close(Duration.ZERO);
         } finally {
             closeServices();
         }

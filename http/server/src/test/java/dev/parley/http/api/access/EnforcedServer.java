@@ -1,6 +1,6 @@
 package dev.parley.http.api.access;
 
-import static org.awaitility.Awaitility.await;
+import static dev.parley.store.GenerousWaits.awaitEagerly;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -20,11 +20,13 @@ final class EnforcedServer implements AutoCloseable {
     /** @param server whose node leads, or is about to */
     EnforcedServer(TestServer server) {
         this.server = server;
-        await().until(() ->
-                server.put("/v1/access/users/ann", "{\"roles\":[\"root\"]}").status() == 201);
+        awaitEagerly()
+                .until(() -> server.put("/v1/access/users/ann", "{\"roles\":[\"root\"]}")
+                                .status()
+                        == 201);
         root = token("ann");
         assertEquals(204, server.put("/v1/access", "{\"mode\":\"enforce\"}").status());
-        await().until(() -> server.get("/v1/status").status() == 401);
+        awaitEagerly().until(() -> server.get("/v1/status").status() == 401);
     }
 
     static TestServer leading(TestServer server) {

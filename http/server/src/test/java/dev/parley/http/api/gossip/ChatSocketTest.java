@@ -258,6 +258,7 @@ class ChatSocketTest {
         TestServer stopping = TestServer.start();
         try (Client client = new Client(stopping, "f", "")) {
             client.next("history");
+            stopping.http().close();
             stopping.close();
             assertEquals(1001, client.closeCode());
         }

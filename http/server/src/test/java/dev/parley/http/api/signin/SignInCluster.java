@@ -1,7 +1,7 @@
 package dev.parley.http.api.signin;
 
+import static dev.parley.store.GenerousWaits.awaitEagerly;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -69,9 +69,10 @@ public final class SignInCluster implements AutoCloseable {
     public SignInCluster() {
         provider.handle("/token", this::redeem);
         node.useNewestFormat();
-        await().until(() -> first.put("/v1/access/users/admin@corp.example", "{\"roles\":[\"root\"]}")
-                        .status()
-                == 201);
+        awaitEagerly()
+                .until(() -> first.put("/v1/access/users/admin@corp.example", "{\"roles\":[\"root\"]}")
+                                .status()
+                        == 201);
         root = bearer(first.post("/v1/access/tokens", "{\"user\":\"admin@corp.example\"}"));
         asRoot("PUT", "/v1/access/roles/editor", "{\"permissions\":[\"write key orders/*\"]}");
         asRoot("PUT", "/v1/access", "{\"mode\":\"enforce\"}");
@@ -84,9 +85,10 @@ public final class SignInCluster implements AutoCloseable {
         all.putAll(settings);
         asRoot("PUT", "/v1/access/issuers/" + name, json(all));
         for (TestServer server : List.of(first, second)) {
-            await().until(() -> server.get("/v1/access/sign-in").body().contains("corp"));
-            await().until(() ->
-                    !server.get("/v1/access/issuers/" + name, root).body().contains("not responded yet"));
+            awaitEagerly().until(() -> server.get("/v1/access/sign-in").body().contains("corp"));
+            awaitEagerly().until(() -> !server.get("/v1/access/issuers/" + name, root)
+                    .body()
+                    .contains("not responded yet"));
         }
     }
 
