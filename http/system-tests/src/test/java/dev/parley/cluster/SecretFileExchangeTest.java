@@ -2,18 +2,11 @@ package dev.parley.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.fixture.KvClient;
 import dev.parley.fixture.ParleyProcess;
-import dev.parley.http.TestPorts;
+import dev.parley.fixture.TestCluster;
 import dev.parley.http.api.access.ProcessToken;
-import dev.parley.http.cli.fixture.BusyMachine;
-import dev.parley.http.cli.node.ClusterLayout;
-import dev.parley.http.node.Node;
-import dev.parley.http.node.config.ConfigSources;
-import dev.parley.http.node.config.NodeConfig;
-import dev.parley.http.node.runtime.NodeEnvironment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +16,7 @@ import java.util.List;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A cluster with enforced rights exchanges its secret by the steps of the manual. Its nodes are in this process, where they start sooner. */
 @Tag("extended")
 final class SecretFileExchangeTest {
+    private static final int NODES = 3;
     private static final String OLD = "the-old-secret-of-all";
     private static final String NEW = "the-new-secret-of-all";
     private static final String SHOWS = "Parley-Cluster-Secret: ";
@@ -39,55 +34,55 @@ final class SecretFileExchangeTest {
     @TempDir
     Path directory;
 
-    private final int port = TestPorts.free(3);
-    private final Node[] nodes = new Node[3];
+    private TestCluster cluster;
     private final KvClient client = new KvClient();
+
+    @BeforeEach
+    void prepare() {
+        cluster = TestCluster.withRoomFor(NODES, directory);
+    }
 
     @AfterEach
     void close() {
         client.close();
-        for (Node node : nodes) {
-            if (node != null) {
-                node.close();
-            }
-        }
+        cluster.close();
     }
 
     @Test
     void theNodesWorkTogetherAfterEachRestartAndTheOldSecretEnds() throws IOException {
-        for (int node = 0; node < nodes.length; node++) {
+        for (int node = 1; node <= NODES; node++) {
             start(node, List.of(OLD));
         }
         awaitAll();
         enforceRights();
-        served(0, "PUT", "/v1/kv/first", "kept", ANN);
-        String signedWithOld = logIn(0);
+        served(1, "PUT", "/v1/kv/first", "kept", ANN);
+        String signedWithOld = logIn(1);
 
         for (List<String> lines : List.of(List.of(OLD, NEW), List.of(NEW, OLD), List.of(NEW))) {
-            for (int node = 0; node < nodes.length; node++) {
-                nodes[node].close();
+            for (int node = 1; node <= NODES; node++) {
+                cluster.stop(node);
                 start(node, lines);
                 awaitAll();
-                int next = (node + 1) % nodes.length;
+                int next = node % NODES + 1;
                 assertUnderstands(node, next);
                 assertUnderstands(next, node);
             }
         }
 
-        for (int node = 0; node < nodes.length; node++) {
+        for (int node = 1; node <= NODES; node++) {
             assertEquals(
                     "kept", served(node, "GET", "/v1/kv/first", "", SHOWS + NEW).body());
             assertEquals(
                     403,
-                    client.send(port + node, "GET", "/internal/v1/join", "", SHOWS + OLD)
+                    client.send(cluster.port(node), "GET", "/internal/v1/join", "", SHOWS + OLD)
                             .status());
             assertEquals(
                     401,
-                    client.send(port + node, "GET", "/v1/kv/first", "", SHOWS + OLD)
+                    client.send(cluster.port(node), "GET", "/v1/kv/first", "", SHOWS + OLD)
                             .status());
             assertEquals(
                     401,
-                    client.send(port + node, "GET", "/v1/kv/first", "", signedWithOld)
+                    client.send(cluster.port(node), "GET", "/v1/kv/first", "", signedWithOld)
                             .status());
         }
     }
@@ -95,15 +90,13 @@ final class SecretFileExchangeTest {
     /** A node that has not been restarted yet signs the tokens of its programs with the other secret. */
     @Test
     void theTokenOfAProgramCountsWithEveryAdmittedSecret() throws Exception {
-        Path file = Files.write(directory.resolve("secret"), List.of(NEW, OLD));
-        var sources = new ConfigSources().environment(BusyMachine.ENVIRONMENT);
-        ClusterLayout.in(directory, 1, port).settings(1, file).forEach(sources::flag);
-        nodes[0] = Node.open(NodeConfig.from(sources), "test", NodeEnvironment.real());
+        Files.write(cluster.secretFile(), List.of(NEW, OLD));
+        cluster.startFounders(1);
         enforceRights();
         String process = "{\"name\":\"job\",\"kind\":\"heartbeat\",\"arguments\":{\"key\":\"beat\"}}";
         var token = new ProcessToken(
                 "job",
-                Long.parseLong(served(0, "POST", "/v1/singletons", process, ANN).field("token")));
+                Long.parseLong(served(1, "POST", "/v1/singletons", process, ANN).field("token")));
 
         for (String secret : List.of(NEW, OLD, "the-secret-of-others")) {
             Mac mac = Mac.getInstance("HmacSHA256");
@@ -111,35 +104,31 @@ final class SecretFileExchangeTest {
             String signed = token.text(text -> HexFormat.of().formatHex(mac.doFinal(text.getBytes(UTF_8))));
             assertEquals(
                     secret.equals(NEW) || secret.equals(OLD) ? 200 : 401,
-                    client.send(port, "GET", "/v1/members", "", "Authorization: Bearer " + signed)
+                    client.send(cluster.port(1), "GET", "/v1/members", "", "Authorization: Bearer " + signed)
                             .status(),
                     secret);
         }
     }
 
     private void enforceRights() {
-        served(0, "PUT", "/v1/access/users/ann", "{\"roles\":[\"root\"],\"password\":\"that-of-ann\"}", SHOWS + OLD);
-        served(0, "PUT", "/v1/access", "{\"mode\":\"enforce\"}", SHOWS + OLD);
+        served(1, "PUT", "/v1/access/users/ann", "{\"roles\":[\"root\"],\"password\":\"that-of-ann\"}", SHOWS + OLD);
+        served(1, "PUT", "/v1/access", "{\"mode\":\"enforce\"}", SHOWS + OLD);
     }
 
     private void start(int node, List<String> secrets) throws IOException {
         Path file = Files.write(directory.resolve("secret-" + node), secrets);
-        var sources = new ConfigSources().environment(BusyMachine.ENVIRONMENT);
-        ClusterLayout.in(directory, nodes.length, port).settings(node + 1, file).forEach(sources::flag);
-        nodes[node] = Node.open(NodeConfig.from(sources), "test", NodeEnvironment.real());
+        cluster.set("cluster.secret-file", file.toString()).start(node, cluster.founding(node, NODES));
     }
 
     private void awaitAll() {
-        for (Node node : nodes) {
-            assertTrue(node.awaitReady(ParleyProcess.PATIENCE), node::waitsFor);
-        }
+        cluster.running().forEach(cluster::awaitReady);
     }
 
     /** The second node takes what the first one writes, sends and signs. */
     private void assertUnderstands(int from, int to) {
         String value = served(from, "PUT", "/v1/kv/counted", "", ANN).field("revision");
         served(to, "GET", "/v1/kv/counted?min_revision=" + value, "", logIn(from));
-        served(from, "GET", "/v1/members/n" + (to + 1) + "/load", "", ANN);
+        served(from, "GET", "/v1/members/n" + to + "/load", "", ANN);
         String ticket = served(from, "POST", "/v1/access/tickets", "", ANN).field("ticket");
         served(to, "GET", "/v1/watch?prefix=none&wait=0s&ticket=" + ticket, "", "Accept: application/json");
     }
@@ -155,10 +144,10 @@ final class SecretFileExchangeTest {
     private KvClient.Answer served(int node, String method, String path, String body, String... headers) {
         KvClient.Answer[] last = new KvClient.Answer[1];
         ParleyProcess.await("answer to " + path, () -> {
-            last[0] = client.send(port + node, method, path, body, headers);
+            last[0] = client.send(cluster.port(node), method, path, body, headers);
             return !List.of(0, 503, 504).contains(last[0].status());
         });
-        assertEquals(2, last[0].status() / 100, () -> "n" + (node + 1) + " " + method + " " + path + ": " + last[0]);
+        assertEquals(2, last[0].status() / 100, () -> "n" + node + " " + method + " " + path + ": " + last[0]);
         return last[0];
     }
 }

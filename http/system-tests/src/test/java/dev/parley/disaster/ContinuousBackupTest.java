@@ -7,22 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.fixture.KvClient;
 import dev.parley.fixture.ParleyProcess;
-import dev.parley.http.TestPorts;
-import dev.parley.http.cli.CommandTree;
+import dev.parley.fixture.TestCluster;
+import dev.parley.http.cli.Main;
 import dev.parley.http.cli.cert.SecureNodes;
-import dev.parley.http.cli.fixture.BusyMachine;
 import dev.parley.http.cli.shared.client.AccessFile;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.StandardOutput;
 import dev.parley.http.cli.shared.terminal.StreamKind;
 import dev.parley.http.cli.shared.terminal.Terminal;
-import dev.parley.http.node.Node;
-import dev.parley.http.node.config.ConfigSources;
-import dev.parley.http.node.config.NodeConfig;
-import dev.parley.http.node.config.Ports;
-import dev.parley.http.node.config.ZooKeeperPeer;
-import dev.parley.http.node.runtime.NodeEnvironment;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,11 +30,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.net.ssl.HttpsURLConnection;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,38 +45,41 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("extended")
 final class ContinuousBackupTest {
     private static final int RESTORED = 4;
-    private static final String SECRET = "the-secret-of-this-test";
 
     @TempDir
     Path directory;
 
-    private final int port = TestPorts.free(4);
-    private final Map<Integer, Node> nodes = new HashMap<>();
+    private TestCluster cluster;
     private final KvClient client = new KvClient();
     private final List<Thread> threads = new ArrayList<>();
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
     private final ByteArrayOutputStream followerOutput = new ByteArrayOutputStream();
-    private final Map<String, String> environment = new HashMap<>(Map.of(Endpoint.VARIABLE, url(1)));
+    private final Map<String, String> environment = new HashMap<>();
     private volatile boolean writing = true;
+
+    @BeforeEach
+    void prepare() {
+        cluster = TestCluster.withRoomFor(4, directory);
+        environment.put(Endpoint.VARIABLE, cluster.url(1));
+    }
 
     @AfterEach
     void close() throws InterruptedException {
         stopThreads();
         client.close();
-        nodes.values().forEach(Node::close);
+        cluster.stopAll();
     }
 
     @Test
     void aDeletedPrefixIsRestoredAlthoughTheNodeOfTheBackupDied() throws Exception {
-        IntStream.rangeClosed(1, 3).forEach(node -> start(node, "n" + node, true));
-        IntStream.rangeClosed(1, 3).forEach(this::awaitReady);
+        cluster.startFounders(3);
         Files.writeString(directory.resolve("key"), "ab".repeat(32));
-        follow("--key-file", path("key"), "--endpoint", url(1) + "," + url(2) + "," + url(3));
+        follow("--key-file", path("key"), "--endpoint", cluster.url(1) + "," + cluster.url(2) + "," + cluster.url(3));
         awaitBackedUp();
         IntStream.range(0, 4).forEach(writer -> threads.add(Thread.ofPlatform().start(() -> write(writer))));
         awaitMoreWrites();
 
-        nodes.remove(1).close();
+        cluster.stop(1);
         awaitMoreWrites();
         change(2, "PUT", "/v1/config/pool", "50");
         change(2, "PUT", "/v1/access/roles/auditor", "{\"permissions\":[\"read key orders/*\"]}");
@@ -95,7 +91,7 @@ final class ContinuousBackupTest {
         change(2, "PUT", "/v1/access/roles/latecomer", "{\"permissions\":[\"read key a\"]}");
         awaitBackedUp();
         stopThreads();
-        nodes.values().forEach(Node::close);
+        cluster.stopAll();
         assertFalse(followerOutput().contains("gap"), this::followerOutput);
         for (Path piece : pieces("")) {
             assertFalse(Files.readString(piece, StandardCharsets.ISO_8859_1).contains("orders/"), piece::toString);
@@ -104,33 +100,42 @@ final class ContinuousBackupTest {
         assertTrue(run(1, "verify", path("backup")).contains("give its key with --key-file"));
         assertTrue(run(0, "verify", path("backup"), "--key-file", path("key")).startsWith("sound: continuous"));
         restore(0, "--to-time", moment.toString(), "--key-file", path("key"));
-        start(RESTORED, "restored", false);
-        awaitReady(RESTORED);
+        cluster.start(RESTORED, Map.of("data.directory", path("restored")));
+        cluster.awaitReady(RESTORED);
         for (String key : before) {
-            assertEquals(key, client.value(httpPort(RESTORED), key));
+            assertEquals(key, client.value(cluster.port(RESTORED), key));
         }
         assertEquals(
-                "50", client.get(httpPort(RESTORED), "/v1/config/pool").body().strip());
+                "50",
+                client.get(cluster.port(RESTORED), "/v1/config/pool").body().strip());
         assertEquals(
-                200, client.get(httpPort(RESTORED), "/v1/access/roles/auditor").status());
+                200,
+                client.get(cluster.port(RESTORED), "/v1/access/roles/auditor").status());
         assertEquals(
                 404,
-                client.get(httpPort(RESTORED), "/v1/access/roles/latecomer").status());
+                client.get(cluster.port(RESTORED), "/v1/access/roles/latecomer").status());
 
-        String foreign =
-                run(1, "backup", "--follow", path("backup"), "--key-file", path("key"), "--endpoint", url(RESTORED));
+        String foreign = run(
+                1,
+                "backup",
+                "--follow",
+                path("backup"),
+                "--key-file",
+                path("key"),
+                "--endpoint",
+                cluster.url(RESTORED));
         assertTrue(foreign.contains("use a new directory"), foreign);
     }
 
     @Test
     void aStoppedFollowerContinuesAndReportsWhatItMissed() throws Exception {
-        start(1, "n1", false);
-        awaitReady(1);
-        follow("--endpoint", url(1));
+        cluster.start(1, Map.of());
+        cluster.awaitReady(1);
+        follow("--endpoint", cluster.url(1));
         awaitBackedUp();
         stopThreads();
         change(1, "PUT", "/v1/kv/while-stopped", "x");
-        follow("--endpoint", url(1));
+        follow("--endpoint", cluster.url(1));
         long continued = awaitBackedUp();
         stopThreads();
         assertEquals(1, pieces("full-").size(), this::followerOutput);
@@ -138,11 +143,11 @@ final class ContinuousBackupTest {
         // After a flush and a restart, the node no longer has these entries in memory.
         change(1, "PUT", "/v1/kv/missed", "x");
         change(1, "PUT", "/v1/kv/missed", "y");
-        run(0, "backup", "--out", path("flushes"), "--endpoint", url(1));
-        nodes.remove(1).close();
-        start(1, "n1", false);
-        awaitReady(1);
-        follow("--endpoint", url(1));
+        run(0, "backup", "--out", path("flushes"), "--endpoint", cluster.url(1));
+        cluster.stop(1);
+        cluster.start(1, Map.of());
+        cluster.awaitReady(1);
+        follow("--endpoint", cluster.url(1));
         awaitBackedUp();
         change(1, "PUT", "/v1/kv/last", "x");
         awaitBackedUp();
@@ -162,12 +167,11 @@ final class ContinuousBackupTest {
     @Test
     void aFollowerNeedsItsRightsOverTlsAndTakesFullBackupsOnSchedule() throws Exception {
         SecureNodes secure = SecureNodes.in(directory);
-        ConfigSources sources = sources(1, "n1");
-        secure.settings().forEach((setting, value) -> sources.flag(setting.key(), value));
-        nodes.put(1, Node.open(NodeConfig.from(sources), "test", NodeEnvironment.real()));
-        awaitReady(1);
-        String url = "https://127.0.0.1:" + httpPort(1);
-        secure.enforce(url, SECRET);
+        secure.settings().forEach((setting, value) -> cluster.set(setting.key(), value));
+        cluster.start(1, Map.of());
+        cluster.awaitReady(1);
+        String url = "https://127.0.0.1:" + cluster.port(1);
+        secure.enforce(url, TestCluster.SECRET);
         environment.put(Endpoint.VARIABLE, url);
         environment.put("PARLEY_CA_FILE", secure.authority().toString());
         // Java keeps the socket factory of the first HTTPS connection, which another test may have made.
@@ -230,7 +234,7 @@ final class ContinuousBackupTest {
     private void write(int writer) {
         for (int number = 0; writing; number++) {
             String key = "orders/" + writer + "-" + number;
-            if (client.put(httpPort(2 + writer % 2), key, key).status() / 100 == 2) {
+            if (client.put(cluster.port(2 + writer % 2), key, key).status() / 100 == 2) {
                 acknowledged.add(key);
             }
         }
@@ -245,7 +249,7 @@ final class ContinuousBackupTest {
     private void change(int node, String method, String target, String body) {
         ParleyProcess.await(
                 method + " " + target,
-                () -> client.send(httpPort(node), method, target, body, "Content-Type: application/json")
+                () -> client.send(cluster.port(node), method, target, body, "Content-Type: application/json")
                                         .status()
                                 / 100
                         == 2);
@@ -318,47 +322,9 @@ final class ContinuousBackupTest {
     private int execute(ByteArrayOutputStream output, String... words) {
         var out = new StandardOutput(output, StreamKind.OTHER);
 
-        return new CommandTree(Terminal.of(
-                        InputStream.nullInputStream(), StreamKind.OTHER, out, output, Map.copyOf(environment)))
-                .run(words);
-    }
-
-    private ConfigSources sources(int node, String data) {
-        return new ConfigSources()
-                .environment(BusyMachine.ENVIRONMENT)
-                .flag("node.id", "n" + node)
-                .flag("cluster.secret", SECRET)
-                .flag("data.directory", path(data))
-                .flag("http.port", Integer.toString(httpPort(node)));
-    }
-
-    private void start(int node, String data, boolean oneOfThree) {
-        ConfigSources sources = sources(node, data);
-        if (oneOfThree) {
-            sources.flag("zookeeper.embedded.server-id", Integer.toString(node))
-                    .flag(
-                            "zookeeper.embedded.peers",
-                            IntStream.rangeClosed(1, 3).mapToObj(this::peer).collect(Collectors.joining(",")));
-        }
-        nodes.put(node, Node.open(NodeConfig.from(sources), "test", NodeEnvironment.real()));
-    }
-
-    private String peer(int node) {
-        Ports ports = Ports.derivedFrom(httpPort(node));
-        return new ZooKeeperPeer(node, "127.0.0.1", ports.quorum(), ports.election(), ports.client(), httpPort(node))
-                .toString();
-    }
-
-    private void awaitReady(int node) {
-        assertTrue(nodes.get(node).awaitReady(ParleyProcess.PATIENCE), nodes.get(node)::waitsFor);
-    }
-
-    private int httpPort(int node) {
-        return port + node - 1;
-    }
-
-    private String url(int node) {
-        return "http://127.0.0.1:" + httpPort(node);
+        return Main.run(
+                List.of(words),
+                Terminal.of(InputStream.nullInputStream(), StreamKind.OTHER, out, output, Map.copyOf(environment)));
     }
 
     private String path(String name) {

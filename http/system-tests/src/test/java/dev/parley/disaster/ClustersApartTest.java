@@ -6,51 +6,54 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.parley.fixture.KvClient;
 import dev.parley.fixture.ParleyProcess;
+import dev.parley.fixture.TestCluster;
 import dev.parley.http.TestPorts;
 import dev.parley.http.cli.shared.client.Endpoint;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("extended")
-final class ClustersApartProcessTest {
+final class ClustersApartTest {
     @TempDir
     Path directory;
 
     private final KvClient client = new KvClient();
-    private final List<ParleyProcess> started = new ArrayList<>();
     private final int port = TestPorts.free(4);
+    private TestCluster nodes;
+
+    @BeforeEach
+    void prepare() {
+        nodes = TestCluster.atPort(port, directory);
+    }
 
     @AfterEach
     void close() {
-        started.reversed().forEach(ParleyProcess::close);
+        // The first node runs the ZooKeeper server that the others need to leave gracefully.
+        nodes.running().reversed().forEach(nodes::stop);
         client.close();
-    }
-
-    private ParleyProcess start(String... arguments) {
-        var process = ParleyProcess.start(directory, arguments);
-        started.add(process);
-        return process;
     }
 
     /** The ZooKeeper server of a node lets in who knows the secret of the node's cluster. */
     private void guest(int number, String cluster) {
-        start(
-                "node",
-                "--node.id=g" + number,
-                "--cluster.id=" + cluster,
-                "--secret-file=data/dev/identity/secret",
-                "--http.port=" + (port + number),
-                "--data.directory=g" + number,
-                "--zookeeper.connect=127.0.0.1:" + (port + 10_000));
+        nodes.start(
+                number + 1,
+                Map.of(
+                        "node.id",
+                        "g" + number,
+                        "cluster.id",
+                        cluster,
+                        "zookeeper.connect",
+                        "127.0.0.1:" + (port + 10_000)));
     }
 
     private JsonNode json(int node, String path) {
@@ -69,7 +72,8 @@ final class ClustersApartProcessTest {
     @Test
     @DisplayName("clusters on one ensemble see nothing of each other, and count their own nodes only")
     void clustersOnOneEnsembleSeeNothingOfEachOther() {
-        start("dev", "--port", Integer.toString(port)).awaitLine(line -> line.startsWith("try"));
+        nodes.start(1, Map.of("node.id", "dev"));
+        nodes.awaitReady(1);
         guest(1, "alpha");
         guest(2, "alpha");
         guest(3, "beta");
