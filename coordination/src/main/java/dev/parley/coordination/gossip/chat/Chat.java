@@ -101,6 +101,9 @@ public final class Chat implements AutoCloseable {
         MAJORITY
     }
 
+    /** Identifies a client, so that it can recognize its own messages. Recent messages retain their origin, so it refers to nothing. */
+    public static final class Origin {}
+
     /** What became of a message. */
     public sealed interface Result {
         /** @param durableOn on how many disks it is known to be */
@@ -121,7 +124,7 @@ public final class Chat implements AutoCloseable {
      *
      * @param origin who posts it, to know it by in {@link Follower#await}
      */
-    public Result post(String room, String user, String text, Acks acks, Duration timeout, Object origin) {
+    public Result post(String room, String user, String text, Acks acks, Duration timeout, Origin origin) {
         Optional<Room> place = rooms.room(room);
         if (place.isEmpty()) {
             return new Result.TooManyRooms(Rooms.MAX);
@@ -149,7 +152,7 @@ public final class Chat implements AutoCloseable {
      *
      * @return empty when too much waits to be written
      */
-    private Optional<Pending> write(Room room, String name, String user, String text, Object origin) {
+    private Optional<Pending> write(Room room, String name, String user, String text, Origin origin) {
         synchronized (clock) {
             long sequence = sequences.getOrDefault(name, 0L) + 1;
             ChatMessage message = new ChatMessage(
@@ -166,7 +169,7 @@ public final class Chat implements AutoCloseable {
     }
 
     /** Only now does anybody see it. */
-    private void durable(Room room, Pending pending, Object origin) {
+    private void durable(Room room, Pending pending, Origin origin) {
         ChatMessage message = pending.message();
         room.arrive(message, Optional.of(origin));
         clock.arrived(message.id().stamp());
@@ -232,7 +235,7 @@ public final class Chat implements AutoCloseable {
     public record Followed(ChatMessage message, boolean own, Optional<String> position) {}
 
     /** @param origin as in {@link #post} */
-    public Follower follow(String name, Optional<ChatPosition> after, int lastMax, int missedMax, Object origin) {
+    public Follower follow(String name, Optional<ChatPosition> after, int lastMax, int missedMax, Origin origin) {
         return rooms.roomToFollow(name).follow(after, lastMax, missedMax, origin, catchUpMemory);
     }
 

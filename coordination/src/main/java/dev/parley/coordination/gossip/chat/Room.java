@@ -67,7 +67,7 @@ final class Room implements RetentionLimit.Buffer {
      * @param origin whoever posted it through this node
      * @param position behind it, for who read everything before; not with every message
      */
-    record Arrival(ChatMessage message, Optional<Object> origin, Optional<String> position) {
+    record Arrival(ChatMessage message, Optional<Chat.Origin> origin, Optional<String> position) {
         long bytes() {
             return message.bytes() + position.map(String::length).orElse(0);
         }
@@ -76,14 +76,14 @@ final class Room implements RetentionLimit.Buffer {
     // -- changing: the owner --------------------------------------------------------------------------------------
 
     /** It is on the disk; from here on it is seen. @return whether it is new here */
-    boolean arrive(ChatMessage message, Optional<Object> origin) {
+    boolean arrive(ChatMessage message, Optional<Chat.Origin> origin) {
         Optional<Arrival> arrival = add(message, origin);
         arrival.ifPresent(
                 added -> onRetained.accept(added.bytes())); // outside the lock, because it may lock other rooms
         return arrival.isPresent();
     }
 
-    private synchronized Optional<Arrival> add(ChatMessage message, Optional<Object> origin) {
+    private synchronized Optional<Arrival> add(ChatMessage message, Optional<Chat.Origin> origin) {
         touch();
         if (!state.add(message)) {
             return Optional.empty();
@@ -241,7 +241,7 @@ final class Room implements RetentionLimit.Buffer {
      * @param memory shared by all followers; when it is short, a follower gets fewer messages and catches up in more turns
      */
     Chat.Follower follow(
-            Optional<ChatPosition> after, int lastMax, int missedMax, Object origin, MemoryAccount memory) {
+            Optional<ChatPosition> after, int lastMax, int missedMax, Chat.Origin origin, MemoryAccount memory) {
         Chat.Start start = start(after, lastMax, missedMax);
         while (!memory.take(countedBytes(start))) {
             start = firstHalf(start, after);
@@ -311,12 +311,12 @@ final class Room implements RetentionLimit.Buffer {
     private final class Reader implements Chat.Follower {
         private static final int BATCH_MAX = 200;
 
-        private final Object origin;
+        private final Chat.Origin origin;
         private final MemoryAccount memory;
         private Chat.Start start;
         private long cursor;
 
-        Reader(Chat.Start start, Object origin, MemoryAccount memory) {
+        Reader(Chat.Start start, Chat.Origin origin, MemoryAccount memory) {
             this.memory = memory;
             this.start = start;
             this.origin = origin;

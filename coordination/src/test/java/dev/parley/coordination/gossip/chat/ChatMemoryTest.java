@@ -54,7 +54,7 @@ final class ChatMemoryTest {
     }
 
     private Chat.Follower follow(String room, Optional<ChatPosition> after) {
-        return rooms.roomToFollow(room).follow(after, 20, 10_000, "reader", catchUp);
+        return rooms.roomToFollow(room).follow(after, 20, 10_000, new Chat.Origin(), catchUp);
     }
 
     @Test

@@ -62,7 +62,7 @@ class ChatTest {
     }
 
     private Chat.Result post(String node, String text, Chat.Acks acks, Duration timeout) {
-        return chats.get(node).post("r", node, text, acks, timeout, this);
+        return chats.get(node).post("r", node, text, acks, timeout, new Chat.Origin());
     }
 
     private int posted(String node, String text) {
@@ -246,12 +246,12 @@ class ChatTest {
     void whoFollowsMissesNothing() throws InterruptedException {
         Thread busy = Thread.ofVirtual().start(() -> {
             for (int i = 0; i < 300; i++) {
-                chats.get("n1").post("r", "busy", "" + i, Chat.Acks.LOCAL, PATIENCE, "busy");
+                chats.get("n1").post("r", "busy", "" + i, Chat.Acks.LOCAL, PATIENCE, new Chat.Origin());
             }
         });
         List<String> seen = new ArrayList<>();
         await().until(() -> history("n1").size() > 20);
-        Chat.Follower follower = chats.get("n1").follow("r", Optional.empty(), 10_000, 10_000, "reader");
+        Chat.Follower follower = chats.get("n1").follow("r", Optional.empty(), 10_000, 10_000, new Chat.Origin());
         follower.start().messages().forEach(message -> seen.add(message.text()));
         while (seen.size() < 300) {
             follower.await(PATIENCE)
@@ -269,9 +269,9 @@ class ChatTest {
     @Test
     void aRoomBeginsWithItsFirstMessageAndNotWithWhoFollowsIt() throws InterruptedException {
         Chat chat = chats.get("n1");
-        Chat.Follower follower = chat.follow("r", Optional.empty(), 50, 50, "reader");
+        Chat.Follower follower = chat.follow("r", Optional.empty(), 50, 50, new Chat.Origin());
         for (int i = 0; i < Rooms.MAX; i++) {
-            chat.follow("looked-at-" + i, Optional.empty(), 50, 50, "reader");
+            chat.follow("looked-at-" + i, Optional.empty(), 50, 50, new Chat.Origin());
         }
         assertInstanceOf(Chat.Result.Posted.class, post("n1", "first", Chat.Acks.LOCAL, PATIENCE));
         List<Chat.Followed> followed = follower.await(PATIENCE).orElseThrow();
@@ -281,9 +281,10 @@ class ChatTest {
     @Test
     @DisplayName("who posts is told that it is its own; who reads too slowly is told, and costs no more than the bound")
     void whoIsTooSlowIsTold() throws InterruptedException {
-        Chat.Follower slow = chats.get("n1").follow("r", Optional.empty(), 50, 50, "me");
-        chats.get("n1").post("r", "me", "mine", Chat.Acks.LOCAL, PATIENCE, "me");
-        chats.get("n1").post("r", "you", "yours", Chat.Acks.LOCAL, PATIENCE, "you");
+        var me = new Chat.Origin();
+        Chat.Follower slow = chats.get("n1").follow("r", Optional.empty(), 50, 50, me);
+        chats.get("n1").post("r", "me", "mine", Chat.Acks.LOCAL, PATIENCE, me);
+        chats.get("n1").post("r", "you", "yours", Chat.Acks.LOCAL, PATIENCE, new Chat.Origin());
         List<Chat.Followed> both = new ArrayList<>();
         while (both.size() < 2) {
             both.addAll(slow.await(PATIENCE).orElseThrow());
@@ -293,7 +294,7 @@ class ChatTest {
         for (int w = 0; w < writers.length; w++) {
             writers[w] = Thread.ofVirtual().start(() -> {
                 for (int i = 0; i <= Room.FOLLOWED_MAX / 20; i++) {
-                    chats.get("n1").post("r", "busy", "x", Chat.Acks.LOCAL, PATIENCE, "busy");
+                    chats.get("n1").post("r", "busy", "x", Chat.Acks.LOCAL, PATIENCE, new Chat.Origin());
                 }
             });
         }

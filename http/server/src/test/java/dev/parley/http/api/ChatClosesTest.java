@@ -137,7 +137,7 @@ class ChatClosesTest {
                                             text.apply(i),
                                             Chat.Acks.LOCAL,
                                             Duration.ofSeconds(30),
-                                            this));
+                                            new Chat.Origin()));
                 }
             }));
         }

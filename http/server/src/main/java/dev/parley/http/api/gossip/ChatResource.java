@@ -127,7 +127,7 @@ public final class ChatResource implements Resource {
         Chat.Acks acks = acks(params);
         Duration timeout = params.timeout();
         Said said = JsonObject.read(request, request.body(BODY_BYTES_MAX), Said::of);
-        return switch (chat.post(room, said.user(), said.text(), acks, timeout, request)) {
+        return switch (chat.post(room, said.user(), said.text(), acks, timeout, new Chat.Origin())) {
             case Chat.Result.Posted(ChatMessage message, int durableOn) -> {
                 JsonWriter json = new JsonWriter(512);
                 json.object();
@@ -191,7 +191,7 @@ public final class ChatResource implements Resource {
                                 "Last-Event-ID must be a position in the chat room, as sent in the id of an"
                                         + " earlier event.")))
                 .or(() -> after(params));
-        return EventWriter.answer(new Events(chat.follow(room, after, 0, MISSED_MAX, request)));
+        return EventWriter.answer(new Events(chat.follow(room, after, 0, MISSED_MAX, new Chat.Origin())));
     }
 
     /** Messages as they come, behind a position or from now on. */

@@ -49,6 +49,7 @@ final class ChatSocket implements WebSocketHandler {
     private final Optional<ChatPosition> after;
     private final String requestId;
     private final RateLimit rate;
+    private final Chat.Origin origin = new Chat.Origin();
     /** Frames that are no messages of the room: acknowledgements, errors, presence. */
     private final BlockingQueue<String> notes = new ArrayBlockingQueue<>(NOTES_MAX);
 
@@ -84,7 +85,7 @@ final class ChatSocket implements WebSocketHandler {
             session.close(WebSocketClosing.OVERLOADED, "too many clients");
             return;
         }
-        Chat.Follower follower = desk.chat().follow(room, after, HISTORY, ChatResource.MISSED_MAX, this);
+        Chat.Follower follower = desk.chat().follow(room, after, HISTORY, ChatResource.MISSED_MAX, origin);
         memberships.add(desk.listen(room, this::presence));
         memberships.add(desk.enter(room, user));
         Thread.ofVirtual().name("chat-client").start(() -> write(follower));
@@ -213,7 +214,7 @@ final class ChatSocket implements WebSocketHandler {
 
     private void post(ChatFrame frame) {
         posting = true;
-        Chat.Result result = desk.chat().post(room, user, frame.text(), Chat.Acks.ONE_PEER, POST_WITHIN, this);
+        Chat.Result result = desk.chat().post(room, user, frame.text(), Chat.Acks.ONE_PEER, POST_WITHIN, origin);
         switch (result) {
             case Chat.Result.Posted(ChatMessage message, int durableOn) ->
                 note(ChatJson.frame("ack", json -> {
