@@ -25,6 +25,8 @@ import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.Request;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.http.message.WebSocketHandshake;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.DamagedTables;
 import dev.parley.store.storage.StateView;
@@ -299,7 +301,7 @@ final class RequestDispatcher {
                 if (request.caller() == Caller.ANYBODY) { // enforcement began after the request arrived
                     trail = beginTrail();
                     requirePermissions(identify(), match.orElseThrow().route().rights());
-                    if (!answer.isWhole()) { // a stream would go on without checks
+                    if (!answer.isWhole() || isFilteredByHandler()) { // a stream would go on without checks
                         throw Outcomes.refusal(Replica.Refusal.ENFORCEMENT_BEGAN);
                     }
                 } else if (!request.caller().isStillAllowed()) {
@@ -310,6 +312,15 @@ final class RequestDispatcher {
                 answer.stream().ifPresent(Answer.Stream::close);
                 throw withdrawn;
             }
+        }
+
+        /** Whether the handler withholds names or old secrets from some callers, which it has not done for {@link Caller#ANYBODY}. */
+        private boolean isFilteredByHandler() {
+            RouteMatch found = match.orElseThrow();
+            return found.route().rights().needs().of(request, found.subject()).stream()
+                    .anyMatch(need -> need instanceof Need.Somewhere
+                            || (need.kind() == AccessKind.CONFIG
+                                    && found.route().events()));
         }
 
         private Answer unlessKnown(Answer answer) {

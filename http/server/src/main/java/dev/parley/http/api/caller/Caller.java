@@ -224,6 +224,15 @@ public final class Caller {
         return this == ANYBODY || judge.missing(user, need, false).isEmpty();
     }
 
+    /** As {@link #may}, for a decision that shapes the rest of the response, which therefore ends if the permission is revoked. */
+    public boolean mayThroughout(Need need) {
+        boolean isPermitted = may(need);
+        if (isPermitted && this != ANYBODY) {
+            needs.add(need);
+        }
+        return isPermitted;
+    }
+
     /** Says in a list of names that it shows only those which the user may read. */
     public void markFiltered(JsonWriter json, AccessKind kind) {
         if (!may(Need.of(Verb.READ, kind, KeyRange.ALL))) {

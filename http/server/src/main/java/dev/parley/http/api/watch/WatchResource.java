@@ -124,7 +124,7 @@ public final class WatchResource implements Resource {
             // A watch that only sees values as they become current reveals no history, so it can share its messages.
             boolean needsRedaction = config
                     && (from.isPresent() || events.withPrevious())
-                    && !request.caller().may(Need.of(Verb.READ, AccessKind.SECRET, range.range()));
+                    && !request.caller().mayThroughout(Need.of(Verb.READ, AccessKind.SECRET, range.range()));
             var readable = ReadableFilter.of(request.caller(), params, range.range());
             WatchFeed feed = new KeyFeed(
                             new WatchCursor(watch, start(read, from)),
