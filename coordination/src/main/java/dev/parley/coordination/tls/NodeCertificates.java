@@ -39,6 +39,16 @@ public record NodeCertificates(
         zooKeeperAuthorities = List.copyOf(zooKeeperAuthorities);
     }
 
+    NodeCertificates withClientAuthorities(List<X509Certificate> authorities) {
+        return new NodeCertificates(self, nodeAuthorities, authorities, forClients, zooKeeperAuthorities);
+    }
+
+    /** Whether a CA for nodes or clients has been removed since {@code earlier}. */
+    public boolean lacksAuthorityOf(NodeCertificates earlier) {
+        return !nodeAuthorities.containsAll(earlier.nodeAuthorities)
+                || !clientAuthorities.containsAll(earlier.clientAuthorities);
+    }
+
     /** These certificates cannot be used. The message names the file and the reason. */
     public static final class Unusable extends Exception {
         private static final long serialVersionUID = 1;

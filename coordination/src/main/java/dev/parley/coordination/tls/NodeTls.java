@@ -1,6 +1,7 @@
 package dev.parley.coordination.tls;
 
 import dev.parley.coordination.tls.NodeCertificates.Unusable;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.Certificate;
@@ -11,13 +12,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
  * The TLS of this node. Its contexts follow the certificates: connections that begin after {@link #reload} use the new ones, and those
- * that are open stay open. Any thread.
+ * that are open stay open until {@link #recheckConnections}. Any thread.
  */
 public final class NodeTls {
     /** The application protocol (ALPN) by which a node asks another node for its node certificate. It is HTTP/1.1 in all else. */
@@ -28,6 +30,7 @@ public final class NodeTls {
     private final List<String> hosts;
     private final SSLContext serverContext;
     private final SSLContext peerContext;
+    private final List<Runnable> connectionChecks = new CopyOnWriteArrayList<>();
     private volatile Loaded current;
 
     private record Loaded(
@@ -109,6 +112,42 @@ public final class NodeTls {
         }
     }
 
+    /**
+     * Reads only the file with the CAs for clients, which may list none.
+     *
+     * @return empty if the file is unreadable or damaged, or is also the file with the CAs for nodes
+     */
+    public Optional<List<X509Certificate>> readClientAuthorities() {
+        if (files.clientAuthorities().equals(files.nodeAuthorities())) {
+            return Optional.empty();
+        }
+        try {
+            TlsFile file = TlsFile.read(files.clientAuthorities(), files.self().readPassword());
+            return Optional.of(file.isEmpty() ? List.of() : file.certificates());
+        } catch (IOException | GeneralSecurityException reportedByReload) {
+            return Optional.empty();
+        }
+    }
+
+    /** Replaces the CAs for clients and keeps everything else. Only the thread that calls {@link #reload} may call this. */
+    public void trustClientsOf(List<X509Certificate> authorities, Instant now) {
+        try {
+            current = Loaded.of(certificates().withClientAuthorities(authorities), now);
+        } catch (GeneralSecurityException impossible) {
+            throw new IllegalStateException("cannot use certificates that were already loaded", impossible);
+        }
+    }
+
+    /** Registers a server's part of {@link #recheckConnections}. */
+    public void addConnectionCheck(Runnable check) {
+        connectionChecks.add(check);
+    }
+
+    /** Ends the open requests that were admitted by a certificate that is no longer trusted. */
+    public void recheckConnections() {
+        connectionChecks.forEach(Runnable::run);
+    }
+
     /** See {@link NodeCertificates#expiry}. */
     public Instant expiry() {
         return current.expiry();
@@ -154,7 +193,8 @@ public final class NodeTls {
     private static boolean isTrusted(Certificate[] shown, X509ExtendedTrustManager trust) {
         X509Certificate[] chain =
                 Arrays.stream(shown).filter(X509Certificate.class::isInstance).toArray(X509Certificate[]::new);
-        if (chain.length == 0) {
+        // A trust manager without any CA throws an unchecked exception.
+        if (chain.length == 0 || trust.getAcceptedIssuers().length == 0) {
             return false;
         }
         try {

@@ -113,6 +113,11 @@ public final class TlsFile {
         return version.hasValue(3) ? PKCS12 : PrivateKeys.PKCS8;
     }
 
+    /** Whether the file has nothing but blanks, comments or other text. */
+    boolean isEmpty() {
+        return blocks.isEmpty();
+    }
+
     /** Returns at least one certificate, without duplicates, in the order of the file. */
     public List<X509Certificate> certificates() throws GeneralSecurityException {
         Set<Certificate> found = new LinkedHashSet<>();

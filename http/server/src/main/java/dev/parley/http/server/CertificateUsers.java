@@ -22,9 +22,12 @@ final class CertificateUsers extends Handler.Abstract.NonBlocking {
     private record Checked(NodeCertificates basis, Optional<ClientCertificate> certificate) {}
 
     private final NodeTls tls;
+    private final CertifiedConnections connections;
 
     CertificateUsers(NodeTls tls) {
         this.tls = tls;
+        this.connections =
+                new CertifiedConnections(tls, chain -> tls.clientName(chain).isPresent());
     }
 
     /** Empty when the setting is off, or the connection has no certificate from a CA for clients. */
@@ -42,6 +45,7 @@ final class CertificateUsers extends Handler.Abstract.NonBlocking {
                 && checked.basis().equals(basis))) {
             X509Certificate[] chain = NodesOnly.shown(request);
             Optional<ClientCertificate> certificate = tls.clientName(chain)
+                    .filter(name -> connections.admit(request))
                     .map(name ->
                             new ClientCertificate(name, chain[0].getNotAfter().getTime()));
             connection.setAttribute(ATTRIBUTE, new Checked(basis, certificate));

@@ -28,11 +28,13 @@ final class CertifiedOnly extends Handler.Abstract.NonBlocking {
     private static final String ADMITTED_BY = CertifiedOnly.class.getName();
 
     private final NodeTls tls;
+    private final CertifiedConnections connections;
     private final ServerErrors errors;
     private final LongSupplier nanos;
 
     CertifiedOnly(NodeTls tls, ServerErrors errors, LongSupplier nanos) {
         this.tls = tls;
+        this.connections = new CertifiedConnections(tls, tls::isClientOrNode);
         this.errors = errors;
         this.nanos = nanos;
     }
@@ -61,7 +63,7 @@ final class CertifiedOnly extends Handler.Abstract.NonBlocking {
         if (now.equals(connection.getAttribute(ADMITTED_BY))) {
             return true;
         }
-        boolean signed = tls.isClientOrNode(NodesOnly.shown(request));
+        boolean signed = connections.admit(request);
         if (signed) {
             connection.setAttribute(ADMITTED_BY, now);
         }

@@ -134,6 +134,15 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
                 && !many.getSession().getStreams().isEmpty();
     }
 
+    /** Whether a request is in progress, or the connection has become a WebSocket. */
+    boolean isInUse() {
+        if (isBusy()) {
+            return true;
+        }
+        Connection speaking = within(getConnection());
+        return !(speaking instanceof HttpConnection || speaking instanceof HTTP2Connection);
+    }
+
     @Override
     public boolean hasCertificate() {
         try {

@@ -9,6 +9,7 @@ import dev.parley.coordination.tls.NodeTls;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.store.view.ClusterEvents.Field;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,6 +32,9 @@ public final class CertificateWatch {
     private final Consumer<NodeCertificates> use;
     private final LongSupplier epochMillis;
     private String told = "";
+
+    /** The CAs for clients at the previous look, if the files as a whole were unusable then. */
+    private Optional<List<X509Certificate>> pendingAuthorities = Optional.empty();
 
     /** @param use what else reads certificates gets the new ones */
     public CertificateWatch(NodeTls tls, EventLog events, Consumer<NodeCertificates> use, LongSupplier epochMillis) {
@@ -88,16 +92,28 @@ public final class CertificateWatch {
         }
     }
 
-    /** Certificates that cannot be used are reported once, and those before them stay in use. */
     void look() {
+        NodeCertificates before = tls.certificates();
         try {
-            if (tls.reload(Instant.ofEpochMilli(epochMillis.getAsLong()))) {
+            reload(Instant.ofEpochMilli(epochMillis.getAsLong()));
+        } finally {
+            if (tls.certificates().lacksAuthorityOf(before)) {
+                tls.recheckConnections();
+            }
+        }
+    }
+
+    /** Certificates that cannot be used are reported once, and those before them stay in use. */
+    private void reload(Instant now) {
+        try {
+            if (tls.reload(now)) {
                 use.accept(tls.certificates());
                 String expiry = tls.expiry().toString();
                 LOG.atInfo().addKeyValue("expires", expiry).log("loaded the new certificates");
                 events.add(Event.SYSTEM, "certificate_renewed", "", new Field("expires", expiry));
             }
             told = "";
+            pendingAuthorities = Optional.empty();
         } catch (Unusable unusable) {
             String why = String.valueOf(unusable.getMessage());
             if (!why.equals(told)) {
@@ -107,6 +123,21 @@ public final class CertificateWatch {
                         .log("could not load the new certificates; the previous ones remain in use");
                 events.add(Event.SYSTEM, "certificate_refused", "", new Field("why", why));
             }
+            followClientAuthorities(now);
         }
+    }
+
+    /**
+     * Removing a CA for clients must take effect even if that leaves its file empty, or another file is unusable. Two looks in a row have
+     * to agree, because a file is also empty for a moment while it is being rewritten.
+     */
+    private void followClientAuthorities(Instant now) {
+        Optional<List<X509Certificate>> listed = tls.readClientAuthorities()
+                .filter(authorities -> !authorities.equals(tls.certificates().clientAuthorities()));
+        if (listed.isPresent() && listed.equals(pendingAuthorities)) {
+            tls.trustClientsOf(listed.get(), now);
+            LOG.atWarn().addKeyValue("count", listed.get().size()).log("loaded only the CAs for clients");
+        }
+        pendingAuthorities = listed;
     }
 }
