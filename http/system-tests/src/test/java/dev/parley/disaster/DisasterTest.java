@@ -300,6 +300,29 @@ final class DisasterTest {
     }
 
     @Test
+    void noEmptyClusterServesBesideARestoredOne() {
+        Map<String, String> external = startZooKeeper();
+        backUpOneNode();
+        String backup = directory.resolve("backup").toString();
+        run(0, "restore", backup, "--data", data(1).toString(), "--cluster.id", "orders");
+        run(0, "restore", backup, "--data", data(3).toString(), "--copy");
+
+        start(2, external);
+        awaitReady(2);
+        assertRefused(1, external, "delete /parley/parley in ZooKeeper");
+        start(3, external);
+        assertNothingLost(3);
+        stopAll();
+
+        Map<String, String> elsewhere =
+                new HashMap<>(Map.of("zookeeper.connect", external.get("zookeeper.connect") + "/elsewhere"));
+        start(1, elsewhere);
+        assertNothingLost(1);
+        elsewhere.put("data.directory", directory.resolve("empty").toString());
+        assertRefused(2, elsewhere, "restored clusters with this node's secret (orders)");
+    }
+
+    @Test
     void damageInZooKeepersDirectoryIsFoundAndNoWriteIsDroppedSilently() throws IOException {
         start(1, Map.of());
         awaitReady(1);

@@ -40,6 +40,12 @@ public record RevisionGap(long confirmed, long before, long next) {
                 .findFirst();
     }
 
+    /** The revision that the latest restore or recovery made; 0 if there was none. */
+    public static long lastJump(MapView view) {
+        List<RevisionGap> gaps = all(view);
+        return gaps.isEmpty() ? 0 : gaps.getLast().next();
+    }
+
     /** All of them, in their order. */
     static List<RevisionGap> all(MapView view) {
         List<RevisionGap> gaps = new ArrayList<>();

@@ -4,10 +4,12 @@ import dev.parley.coordination.zookeeper.connection.EnsembleConnection;
 import dev.parley.coordination.zookeeper.log.LogFormation;
 import dev.parley.coordination.zookeeper.log.LogFormation.Formed;
 import dev.parley.http.node.config.ZooKeeperSettings;
+import dev.parley.http.node.directory.UnfoundedLog;
 import dev.parley.http.node.runtime.StartFailure;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -69,12 +71,12 @@ final class LogDiscovery {
                     () -> tables.bootstrap().mayFound() && tables.adoption().mayFoundIn(connection),
                     runtime.environment().ids());
         }
-        Formed formed = tables.newLog()
-                .get()
-                .form(
-                        connection,
-                        tables.store().durable().applied(),
-                        tables.bootstrap().mayBegin());
+        UnfoundedLog log = tables.newLog().get();
+        Supplier<Formed> founding = () -> log.form(
+                connection,
+                tables.store().durable().applied(),
+                tables.bootstrap().mayBegin());
+        Formed formed = log.replaces() ? founding.get() : tables.adoption().foundRestored(connection, founding);
         if (formed instanceof Formed.Found || formed instanceof Formed.Founded) {
             setup.directory().identity().forgetNewLog();
         }

@@ -2,7 +2,11 @@ package dev.parley.http.etcd;
 
 import dev.parley.http.etcd.message.HeaderResponse;
 import dev.parley.http.etcd.message.ResponseHeader;
+import dev.parley.store.command.EntryCodec;
+import dev.parley.store.data.MapView;
+import dev.parley.store.proof.RevisionGap;
 import dev.parley.store.storage.StateView;
+import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Leadership;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +21,7 @@ final class Headers {
     private final EtcdNode node;
     private final long cluster;
     private final long member;
-    private volatile Term term = new Term(0, 0, false);
+    private volatile Term term = new Term(1, 0, false);
 
     /** Read once a second, because it is in every answer and changes with the leader only. */
     private record Term(long number, long readNanos, boolean known) {}
@@ -56,24 +60,30 @@ final class Headers {
         return HeaderResponse.newBuilder().setHeader(at(revision)).build();
     }
 
-    /** The leader's epoch, which only grows; 1 before the first leader. */
+    /** Never falls, not even while nobody leads, because Patroni rejects a node whose term is lower than one that it has seen. */
     long term() {
         long now = node.environment().nanos().getAsLong();
         Term last = term;
         if (!last.known() || now - last.readNanos() > TERM_KNOWN_NANOS) {
-            last = new Term(Math.max(1, epoch()), now, true);
+            last = new Term(Math.max(last.number(), currentTerm()), now, true);
             term = last;
         }
         return last.number();
     }
 
-    private long epoch() {
+    private long currentTerm() {
         Optional<StateView> newest = node.replica().view();
         if (newest.isEmpty()) {
             return 0;
         }
         try (StateView view = newest.get()) {
-            return Leadership.in(view).map(Leadership::epoch).orElse(0L);
+            return termOf(view);
         }
+    }
+
+    /** A restore takes the leader's epoch back with the log, so the term jumps with the revision, once all nodes compute it that way. */
+    static long termOf(MapView view) {
+        long base = ClusterState.formatLevel(view) >= EntryCodec.LEVEL_OF_WORKERS ? RevisionGap.lastJump(view) : 0;
+        return base + Leadership.in(view).map(Leadership::epoch).orElse(0L);
     }
 }

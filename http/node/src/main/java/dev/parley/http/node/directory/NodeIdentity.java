@@ -191,6 +191,27 @@ public final class NodeIdentity {
         write("cluster", cluster);
     }
 
+    /**
+     * A backup that was restored in order to replace its cluster.
+     *
+     * @param takenAtMillis Unix time
+     */
+    public record RestoredBackup(String cluster, long takenAtMillis) {}
+
+    /** Empty if this directory was not restored, or was restored as a copy. */
+    public Optional<RestoredBackup> restoredBackup() {
+        return read("restored-backup")
+                .map(text -> text.split(" ", 2))
+                .map(parts -> new RestoredBackup(parts[1], Long.parseLong(parts[0])));
+    }
+
+    void rememberRestoredBackup(Optional<RestoredBackup> backup) {
+        write(
+                "restored-backup",
+                backup.map(known -> known.takenAtMillis() + " " + known.cluster())
+                        .orElse(""));
+    }
+
     /** See {@link UnfoundedLog}. */
     public Optional<String> newLog() {
         return read(NEW_LOG);

@@ -81,6 +81,8 @@ public final class OfflineMaintenance {
             OfflineTool.RESTORE.begin(directory);
             OfflineTables.delete(directory.tables());
             directory.identity().adoptCluster(name);
+            var backup = new NodeIdentity.RestoredBackup(contents.cluster(), contents.takenAtMillis());
+            directory.identity().rememberRestoredBackup(target.isCopy() ? Optional.empty() : Optional.of(backup));
             new UnfoundedLog(restore.log(), false).writeTo(directory.identity());
             Restore.Summary summary = restore.write(archive, directory.tables(), replay);
             OfflineTool.RESTORE.finish(directory);
