@@ -23,6 +23,14 @@ public final class LeaseIds {
         return parse(text).orElse(LeaseId.NONE);
     }
 
+    /** Explains why no lease has this id. A command carries {@link LeaseId#NONE} in place of a malformed id, so that one is not quoted. */
+    public static String whyUnknown(String text) {
+        return parse(text).isPresent()
+                ? "Lease " + text + " does not exist. It may have expired or been revoked."
+                : "The lease does not exist, because a lease id is a decimal number other than 0. To convert a"
+                        + " hexadecimal id from etcdctl, run: printf %d 0x<id>";
+    }
+
     /** Empty when no lease can have this id. */
     public static Optional<Long> parse(String text) {
         if (!NUMBER.matcher(text).matches()) {

@@ -3,6 +3,7 @@ package dev.parley.http.api.answer;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Durations;
 import dev.parley.http.message.JsonWriter;
+import dev.parley.http.message.LeaseIds;
 import dev.parley.http.message.Percent;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
@@ -185,7 +186,7 @@ public final class Outcomes {
                 Problem.of(
                         ProblemType.LEASE_NOT_FOUND,
                         asked.command() instanceof LockCommand ? "/lease" : "lease",
-                        "Lease " + lease + " does not exist. It may have expired or been revoked.");
+                        LeaseIds.whyUnknown(Long.toString(lease)));
             case Outcome.LeaseUnknown(long lease) -> noSuchLease(Long.toString(lease));
             case Outcome.Fenced fenced ->
                 Problem.of(
@@ -365,8 +366,7 @@ public final class Outcomes {
     }
 
     public static Problem noSuchLease(String lease) {
-        return Problem.of(
-                ProblemType.NO_SUCH_LEASE, "Lease " + lease + " does not exist. It may have expired or been revoked.");
+        return Problem.of(ProblemType.NO_SUCH_LEASE, LeaseIds.whyUnknown(lease));
     }
 
     /** The problem of a request that this node did not accept. Nothing was changed. */
