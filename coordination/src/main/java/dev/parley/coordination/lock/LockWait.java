@@ -54,6 +54,9 @@ public record LockWait(Replica replica, LongSupplier nanos, BooleanSupplier stop
 
         /** The client hung up. Its place is being given up. */
         record ClientGone() implements Ended {}
+
+        /** The client may no longer have the lock. Its place is being given up, and so is a grant that came in the last moment. */
+        record Revoked() implements Ended {}
     }
 
     /**
@@ -63,6 +66,7 @@ public record LockWait(Replica replica, LongSupplier nanos, BooleanSupplier stop
      * @param round how long this request may last, if the client waits in several requests
      * @param timeout for giving the place up afterwards
      * @param clientGone whether the client hung up; asked about twice a second
+     * @param revoked whether the client has lost its credential or its permission
      */
     public record Queued(
             LockCommand.Acquire command,
@@ -70,7 +74,8 @@ public record LockWait(Replica replica, LongSupplier nanos, BooleanSupplier stop
             Duration patience,
             Optional<Duration> round,
             Duration timeout,
-            BooleanSupplier clientGone) {}
+            BooleanSupplier clientGone,
+            BooleanSupplier revoked) {}
 
     /** Blocks until the lock is granted or the wait ends otherwise. */
     public Ended await(Queued queued) {
@@ -118,6 +123,11 @@ public record LockWait(Replica replica, LongSupplier nanos, BooleanSupplier stop
             KeyRange grant = KeyRange.single(command.lock().grantKey(claim.lease(), claim.owner()));
             while (true) {
                 Optional<Ended> ended = checkState();
+                // After reading the state, so that a grant that follows the revocation is never handed out.
+                if (queued.revoked().getAsBoolean()) {
+                    replica.submit(Submission.of(withdrawal(true)), UNATTENDED_TIMEOUT, result -> {});
+                    return new Ended.Revoked();
+                }
                 if (ended.isPresent()) {
                     return ended.get();
                 }

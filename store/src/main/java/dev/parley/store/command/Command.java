@@ -135,7 +135,13 @@ public sealed interface Command {
 
     /** On behalf of the cluster itself. */
     sealed interface SystemCommand extends Command
-            permits MemberCommand, LeaderCommand, PlacementCommand, WorkerCommand, LivenessCommand, RecordHookResult {
+            permits MemberCommand,
+                    LeaderCommand,
+                    PlacementCommand,
+                    WorkerCommand,
+                    LivenessCommand,
+                    RecordHookResult,
+                    RenewLogin {
         @Override
         default Space space() {
             return Space.NONE;

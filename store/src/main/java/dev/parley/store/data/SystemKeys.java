@@ -86,6 +86,7 @@ import java.util.HexFormat;
  *   access/ kind                8 count of users, roles or tokens
  *   held/ kind user             8 count of the tokens or leases of a user, see {@link dev.parley.store.view.Holdings}
  *   tokens-counted              those counts include all tokens; no content
+ *   login/ id                   8 when a renewed login expires, see {@link dev.parley.store.view.Logins}
  *   lease-owner/ id             the user who made the lease
  *   owner/ kind name            the user who registered a process or made a hook
  *   quotas                      which there are, see {@link Quotas}
@@ -127,6 +128,7 @@ public final class SystemKeys {
     public static final Bytes ACCESS = Bytes.utf8("access");
     public static final Bytes TOKEN_SWEEP = Bytes.utf8("token-sweep");
     public static final Bytes TOKENS_COUNTED = Bytes.utf8("tokens-counted");
+    public static final Bytes LOGINS = Bytes.utf8("login/");
     public static final Bytes HOOK_COUNT = Bytes.utf8("hooks");
     public static final Bytes HOOKS_TOLD = Bytes.utf8("hook-told/");
     public static final Bytes HOOK_RESULTS = Bytes.utf8("hook-result/");
@@ -187,6 +189,10 @@ public final class SystemKeys {
     private static final Bytes ANSWERED = Bytes.utf8("answered/");
 
     private SystemKeys() {}
+
+    public static Bytes login(long id) {
+        return numbered(LOGINS, id);
+    }
 
     public static Bytes logBlock(long block) {
         return numbered(LOG_BLOCKS, block);

@@ -23,6 +23,7 @@ import dev.parley.store.view.Locks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 
 /**
  * Grants and ends of locks, semaphores and elections. A grant is one revision and nothing else is in it but a lease made
@@ -189,6 +190,25 @@ final class LockHandler {
         long revision = run.revision();
         grantNext(run, name, left);
         return new Outcome.LockReleased(revision);
+    }
+
+    /** Removes the waiters with these leases from all queues. Holders keep their grants, because they may still be at work. */
+    static void removeWaiters(BatchContext run, String author, LongPredicate leases) {
+        List<LockCommand.Abandon> withdrawals = new ArrayList<>();
+        for (LockName.Kind kind : LockName.Kind.values()) {
+            Locks.visit(run.unkept(), kind, "", (name, lock) -> {
+                for (Waiter waiter : lock.waiters()) {
+                    Claim claim = waiter.claim();
+                    if (leases.test(claim.lease())) {
+                        withdrawals.add(
+                                new LockCommand.Abandon(name, claim.lease(), claim.owner(), waiter.ask(), true));
+                    }
+                }
+                return true;
+            });
+        }
+        // From the back, because removing the head of a semaphore's queue can grant permits to the next waiter.
+        withdrawals.reversed().forEach(withdrawal -> abandon(run, author, withdrawal));
     }
 
     /** Only the request that waits may give up the place, or it would take it from one that took it over. */

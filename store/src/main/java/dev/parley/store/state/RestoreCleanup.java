@@ -63,6 +63,7 @@ public final class RestoreCleanup {
             SystemKeys.CAUSES,
             SystemKeys.EVENT_RING,
             SystemKeys.EVENTS,
+            SystemKeys.LOGINS,
             SystemKeys.HOOK_RESULTS,
             SystemKeys.HOOKS_TOLD);
 

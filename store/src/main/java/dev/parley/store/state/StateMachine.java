@@ -25,6 +25,7 @@ import dev.parley.store.command.ProcessCommand;
 import dev.parley.store.command.ProtectionCommand;
 import dev.parley.store.command.QuotaCommand;
 import dev.parley.store.command.RecordHookResult;
+import dev.parley.store.command.RenewLogin;
 import dev.parley.store.command.ReviewCommand;
 import dev.parley.store.command.RolloutCommand;
 import dev.parley.store.command.Submission;
@@ -42,6 +43,7 @@ import dev.parley.store.view.Locks;
 import dev.parley.store.view.LogSize;
 import dev.parley.store.view.LogWriters;
 import dev.parley.store.view.LogWriters.Writer;
+import dev.parley.store.view.Logins;
 import dev.parley.store.view.RememberedAnswers;
 import java.util.ArrayList;
 import java.util.List;
@@ -214,6 +216,10 @@ public final class StateMachine {
             case PlacementCommand placement -> PlacementHandler.decide(run, placement);
             case WorkerCommand worker -> WorkerHandler.decide(run, worker);
             case RecordHookResult result -> HookHandler.recordResult(run, result);
+            case RenewLogin renewal -> {
+                Logins.renew(run.map(), renewal);
+                yield new Outcome.Acknowledged();
+            }
             case LivenessCommand liveness -> LivenessHandler.decide(run, liveness);
             case LeaderCommand leader ->
                 Leadership.refusal(run.map(), leader.epoch())

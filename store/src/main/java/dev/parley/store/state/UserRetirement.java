@@ -9,6 +9,7 @@ import dev.parley.store.config.ProtectionCheck;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.RevisionRecord.Change;
+import dev.parley.store.view.Access;
 import dev.parley.store.view.Ownership;
 import dev.parley.store.view.Protections.Protection;
 import dev.parley.store.view.References;
@@ -39,10 +40,20 @@ final class UserRetirement {
         this.users = users;
     }
 
-    /** @param author who deleted the users */
+    /**
+     * Also takes the users out of the queues of locks.
+     *
+     * @param author who deleted the users
+     */
     static void afterDeletion(BatchContext run, String author, Set<String> users) {
         if (run.formatLevel() >= EntryCodec.LEVEL_OF_PLANS) {
             new UserRetirement(run, author, users).retire();
+        }
+        if (run.formatLevel() >= EntryCodec.LEVEL_OF_WORKERS) {
+            LockHandler.removeWaiters(run, author, lease -> Access.ownerOfLease(run.unkept(), lease)
+                    .map(Ownership::nameOf)
+                    .filter(users::contains)
+                    .isPresent());
         }
     }
 

@@ -132,7 +132,7 @@ public final class Routes implements Protocol {
         LongSupplier nanos = node.environment().nanos();
         PeerHttp peers = new PeerHttp(config.tls());
         BooleanSupplier stopping = watches::isStopping;
-        LockResource locks = new LockResource(nanos, stopping);
+        LockResource locks = new LockResource(nanos, stopping, access::isRevoked);
         UnaryOperator<Problem> explained = problem ->
                 problem.type() == ProblemType.DISK_FULL ? DiskReport.explained(problem, node.facts()) : problem;
         MemberStates members = new MemberStates(config.node(), replica, node.facts(), board);

@@ -34,6 +34,13 @@ final class StateAccess {
         return new CallersReplica(replica, access, scope.caller());
     }
 
+    /** See {@link CallersReplica#cleanUp}. Waits for the result. */
+    Result cleanUp(Command command, CallScope scope, Duration timeout) {
+        CompletableFuture<Result> result = new CompletableFuture<>();
+        new CallersReplica(replica, access, scope.caller()).cleanUp(Submission.of(command), timeout, result::complete);
+        return result.join();
+    }
+
     /** @param revision of the state after the command */
     record Done(Outcome.Done outcome, long revision) {}
 

@@ -12,7 +12,6 @@ import dev.parley.store.command.Outcome.EtcdTransactionDone;
 import dev.parley.store.command.Outcome.EtcdTransactionDone.Response;
 import dev.parley.store.command.Outcome.Item;
 import dev.parley.store.command.RangeRead;
-import dev.parley.store.command.Submission;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
@@ -227,7 +226,7 @@ final class WaitingKeys {
     private boolean isLeft(WaitingKey waiting, CallScope scope) {
         var isMine = new OfNumber(KeyRange.single(waiting.key()), Number.MOD_REVISION, Relation.EQUAL, waiting.taken());
         var leave = new EtcdTransaction(List.of(isMine), List.of(deletion(waiting.key())), List.of());
-        return switch (store.replica(scope).submit(Submission.of(leave), LEAVE_TIMEOUT)) {
+        return switch (store.cleanUp(leave, scope, LEAVE_TIMEOUT)) {
             case Result.Decided decided -> true;
             case Result.NotApplied(Refusal why) -> why == Refusal.STOPPING || why == Refusal.BROKEN;
             case Result.Unknown unknown -> false;

@@ -133,7 +133,7 @@ final class EtcdRightsMatrixTest {
                 EtcdCall call = calls.get(row.fields().get(0));
                 Duration patience = expected.equals("silent") ? SILENCE : PATIENCE;
                 String got = transport.call(call, message(row, lease), matrix.token(client), patience);
-                if (!got.equals(expected) && !(got.equals("429") && client.equals("wrong_token"))) {
+                if (!got.equals(expected)) {
                     wrong.add(name(row) + " for " + client + ": " + got + " instead of " + expected);
                 }
                 if (call.path().endsWith("able") && got.equals("ok")) {

@@ -87,7 +87,13 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
         AccessControl control = new AccessControl(
                 rights,
                 issuers,
-                new Authenticator(rights, issuers, environment, config.cluster(), secrets),
+                new Authenticator(
+                        rights,
+                        issuers,
+                        new LoginRenewals(replica, environment.epochMillis()),
+                        environment,
+                        config.cluster(),
+                        secrets),
                 new Tickets(environment.secrets(), environment.epochMillis(), secrets),
                 secrets,
                 audit,
@@ -102,6 +108,15 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
     /** Makes the changes that this node has applied count for the next request. */
     public void refresh() {
         rights.refresh();
+    }
+
+    /** Whether the state that this node has applied by now takes away the caller's credential, or a permission that the request needs. */
+    public boolean isRevoked(Caller caller) {
+        if (caller == Caller.ANYBODY) {
+            return false;
+        }
+        rights.refresh();
+        return !caller.isStillAllowed();
     }
 
     /** Has this node know of a change before whoever asked for it hears of it. */
@@ -350,7 +365,7 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
     }
 
     /**
-     * A token of a few minutes for whoever knows the password; empty when that is wrong.
+     * A {@link LoginToken} for whoever knows the password; empty when that is wrong.
      *
      * @throws Problem when too many were wrong
      */

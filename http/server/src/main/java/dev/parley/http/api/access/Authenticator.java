@@ -18,8 +18,8 @@ import java.util.function.LongSupplier;
 
 /** Says who somebody is, by the token or the password that they show. Any thread. */
 final class Authenticator {
-    /** How long a client may use what it got for a password. */
-    private static final Duration LOGIN_FOR = Duration.ofMinutes(5);
+    /** How long a token lasts that a program creates with the token of its process. */
+    private static final Duration MADE_BY_PROCESS_FOR = Duration.ofMinutes(5);
 
     /**
      * @param counts whether it still does, for an answer that lasts
@@ -43,9 +43,16 @@ final class Authenticator {
     private final Passwords passwords;
     private final FailedLogins failures;
     private final JwtAuthenticator jwts;
+    private final LoginRenewals logins;
 
     Authenticator(
-            AgreedRights rights, Issuers issuers, Environment environment, String cluster, InternalAnswers secrets) {
+            AgreedRights rights,
+            Issuers issuers,
+            LoginRenewals logins,
+            Environment environment,
+            String cluster,
+            InternalAnswers secrets) {
+        this.logins = logins;
         this.rights = rights;
         this.jwts = new JwtAuthenticator(rights, issuers, environment.epochMillis());
         this.epochMillis = environment.epochMillis();
@@ -56,12 +63,12 @@ final class Authenticator {
     }
 
     /**
-     * Empty when it proves nothing.
+     * Empty when it proves nothing. Only wrong passwords are throttled: nobody can guess a token, and many tokens may end at once.
      *
      * @param authorization a token, perhaps after the word {@code Bearer}, which clients of etcd leave out; or {@code Basic} and a password,
      *     which may be a token with any user name
      * @param address of the client
-     * @throws Problem when it is wrong, as too much was that came from this address, or when the key of a JWT cannot be looked up
+     * @throws Problem when too many wrong passwords came from this address, or when the key of a JWT cannot be looked up
      * @throws InvalidJwt if it is a JWT that is refused
      */
     Optional<Proof> check(String authorization, String address) throws InvalidJwt {
@@ -71,12 +78,7 @@ final class Authenticator {
         }
         Optional<String> jwt = jwtIn(authorization);
         if (jwt.isPresent()) {
-            try {
-                return Optional.of(jwts.authenticate(authorization, jwt.get()));
-            } catch (InvalidJwt refused) {
-                failures.check(address, Optional::empty);
-                throw refused;
-            }
+            return Optional.of(jwts.authenticate(authorization, jwt.get()));
         }
         // Another node may have just issued the token, and a client that gets 401 gives up and deletes its cache.
         if (isUnknownToken(authorization) && !rights.catchUp() && isUnknownToken(authorization)) {
@@ -85,11 +87,10 @@ final class Authenticator {
                     "This node does not know the token, and cannot ask the cluster whether it is new. Try another node.");
         }
         if (isBasic(authorization)) {
-            String encoded = authorization.substring(6).strip();
-            return nameAndPassword(encoded).flatMap(both -> ofToken(both[1])).or(() -> ofPassword(encoded, address));
+            return nameAndPassword(authorization.substring(6).strip())
+                    .flatMap(both -> ofBasic(both[0], both[1], address));
         }
-        Optional<Proof> proof = ofToken(authorization);
-        return proof.isPresent() ? proof : failures.check(address, Optional::empty);
+        return ofToken(authorization);
     }
 
     /** Whether {@link #check} would wait for the cluster, because this node has no token with this one's id. */
@@ -154,7 +155,7 @@ final class Authenticator {
     /** What such a token proves changes only with the rights, or when its time is over, so it is hashed once. */
     private Optional<Proof> ofUsersToken(String authorization) {
         ProofCache cache = rights.proofs();
-        Optional<Proof> proof = cache.get(authorization);
+        Optional<Proof> proof = cache.get(authorization).filter(this::isReusable);
         if (proof.isEmpty()) {
             proof = ofLogin(authorization).or(() -> ofStored(authorization));
             proof.ifPresent(found -> cache.put(authorization, found));
@@ -163,7 +164,12 @@ final class Authenticator {
     }
 
     private Optional<Proof> cached(String authorization) {
-        return rights.proofs().get(authorization).filter(this::isUnexpired);
+        return rights.proofs().get(authorization).filter(this::isReusable);
+    }
+
+    /** A login that is due for renewal bypasses the cache, so that {@link LoginRenewals} learns that it is in use. */
+    private boolean isReusable(Proof proof) {
+        return proof.credential().startsWith(PASSWORD) ? !logins.isDue(proof.endsAtMillis()) : isUnexpired(proof);
     }
 
     private boolean isUnexpired(Proof proof) {
@@ -171,8 +177,10 @@ final class Authenticator {
     }
 
     private Optional<Proof> ofLogin(String authorization) {
-        return secrets.withAnySecret(sign -> LoginToken.parse(tokenIn(authorization), sign, rights::passwordHash))
-                .map(token -> whilePasswordIsSame(token.user(), token.expiresAtMillis()));
+        String text = tokenIn(authorization);
+        return secrets.withAnySecret(sign -> LoginToken.parse(text, sign, rights::passwordHash))
+                .map(token ->
+                        whilePasswordIs(token.user(), token.passwordHash(), logins.use(text, token.expiresAtMillis())));
     }
 
     private Optional<Proof> ofStored(String authorization) {
@@ -187,7 +195,7 @@ final class Authenticator {
 
     /** A program acts as the user who registered its process. What it makes of its token ends soon after it. */
     private Optional<Proof> ofProcess(ProcessToken token) {
-        long ends = epochMillis.getAsLong() + LOGIN_FOR.toMillis();
+        long ends = epochMillis.getAsLong() + MADE_BY_PROCESS_FOR.toMillis();
         return rights.userOf(token)
                 .map(user -> new Proof(
                         user,
@@ -215,9 +223,10 @@ final class Authenticator {
                             token.user(), () -> live(named).isPresent(), token.expiresAtMillis(), credential));
         }
         if (credential.startsWith(PASSWORD)) {
-            return Optional.of(whilePasswordIsSame(named.substring(named.indexOf(' ') + 1), 0))
-                    .filter(proof -> secrets.hasSigned(
-                            "password." + rights.passwordHash(proof.user()), named.substring(0, named.indexOf(' '))));
+            String user = named.substring(named.indexOf(' ') + 1);
+            String hash = rights.passwordHash(user);
+            return Optional.of(whilePasswordIs(user, hash, 0))
+                    .filter(proof -> secrets.hasSigned("password." + hash, named.substring(0, named.indexOf(' '))));
         }
         if (credential.startsWith(JwtAuthenticator.CREDENTIAL)) {
             return jwts.ofCredential(credential);
@@ -257,17 +266,17 @@ final class Authenticator {
         return rights.isUser(user) ? user : "";
     }
 
-    private Proof whilePasswordIsSame(String user, long endsAtMillis) {
-        String hash = rights.passwordHash(user);
+    /** @param hash against which the credential was verified; the password may have changed since */
+    private Proof whilePasswordIs(String user, String hash, long endsAtMillis) {
         String credential = PASSWORD + secrets.sign("password." + hash) + " " + user;
         return new Proof(user, () -> rights.passwordHash(user).equals(hash), endsAtMillis, credential);
     }
 
-    private Optional<Proof> ofPassword(String encoded, String address) {
-        Optional<String[]> both = nameAndPassword(encoded);
-        return both.isEmpty()
-                ? failures.check(address, Optional::empty)
-                : userOf(both.get()[0], both.get()[1], address).map(user -> whilePasswordIsSame(user, 0));
+    private Optional<Proof> ofBasic(String user, String password, String address) {
+        Optional<Proof> proof = ofToken(password);
+        return proof.isPresent() || TokenSecret.parse(password).isPresent()
+                ? proof
+                : matchingHash(user, password, address).map(hash -> whilePasswordIs(user, hash, 0));
     }
 
     private static Optional<String[]> nameAndPassword(String encoded) {
@@ -283,19 +292,19 @@ final class Authenticator {
                 : Optional.of(new String[] {both.substring(0, colon), both.substring(colon + 1)});
     }
 
-    /** The user, if that is the password. */
-    private Optional<String> userOf(String user, String password, String address) {
+    /** The hash of the user's password, if that is the password. */
+    private Optional<String> matchingHash(String user, String password, String address) {
         String hash = rights.passwordHash(user);
         return passwords.isKnown(password, hash)
-                ? Optional.of(user)
-                : failures.check(address, () -> Optional.of(user).filter(asked -> passwords.matches(password, hash)));
+                ? Optional.of(hash)
+                : failures.check(
+                        address, () -> Optional.of(hash).filter(stored -> passwords.matches(password, stored)));
     }
 
-    /** A token of a few minutes for whoever knows the password; empty when that is wrong. @throws Problem as {@link #check} */
+    /** A {@link LoginToken} for whoever knows the password; empty when that is wrong. @throws Problem as {@link #check} */
     Optional<String> logIn(String user, String password, String address) {
-        long expires = epochMillis.getAsLong() + LOGIN_FOR.toMillis();
-        return userOf(user, password, address)
-                .map(known -> new LoginToken(known, expires).text(secrets::sign, rights.passwordHash(known)));
+        return matchingHash(user, password, address)
+                .map(hash -> new LoginToken(user, hash, logins.nextExpiry()).text(secrets::sign));
     }
 
     /** What the cluster keeps of a password. @throws Problem when it is too long */

@@ -10,6 +10,7 @@ import dev.parley.store.command.AccessCommand;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Command.ClientCommand;
 import dev.parley.store.command.LedgerCommand;
+import dev.parley.store.command.LockCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.KeyRange;
@@ -29,6 +30,29 @@ import java.util.function.Consumer;
 public record CallersReplica(Replica replica, AccessControl access, Caller caller) implements Replica {
     @Override
     public void submit(Submission submission, Duration timeout, Consumer<Result> asking) {
+        if (submission.command() instanceof LockCommand.Abandon) {
+            cleanUp(submission, timeout, asking);
+        } else {
+            submitAsCaller(submission, timeout, asking);
+        }
+    }
+
+    /**
+     * Submits a command with which the node undoes what this very request has set up, such as a place in a queue. That needs no permission:
+     * if the caller has lost it, the node acts in its own name.
+     */
+    public void cleanUp(Submission submission, Duration timeout, Consumer<Result> answered) {
+        replica.submit(caller.sign(submission), timeout, result -> {
+            if (result instanceof Result.Decided decided && decided.outcome() instanceof Outcome.Denied) {
+                replica.submit(submission.by(Submission.OPERATOR), timeout, answered);
+            } else {
+                tell(caller.trail(), submission.command(), result);
+                answered.accept(result);
+            }
+        });
+    }
+
+    private void submitAsCaller(Submission submission, Duration timeout, Consumer<Result> asking) {
         boolean changesRights = changesRights(submission.command());
         if (!changesRights && access.isOff()) {
             replica.submit(submission, timeout, withoutUser(asking));

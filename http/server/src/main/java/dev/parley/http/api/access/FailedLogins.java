@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Holds back whoever guesses. What an address shows is looked at in turn, and after ten failures not at all before a second has passed since the
+ * Throttles password guesses. What an address shows is looked at in turn, and after ten failures not at all before a second has passed since the
  * last one. So an address keeps at most one of the few places where passwords are checked, and others notice nothing. Any thread.
  */
 final class FailedLogins {
@@ -61,7 +61,7 @@ final class FailedLogins {
             if (failures.count >= IN_A_ROW_MAX) {
                 throw Problem.of(
                                 ProblemType.TOO_MANY_LOGINS,
-                                "Too many wrong passwords or tokens came from this address; try again in a second.")
+                                "Too many wrong passwords came from this address; try again in a second.")
                         .withHeader("Retry-After", "1");
             }
             Optional<T> found = proof.get();

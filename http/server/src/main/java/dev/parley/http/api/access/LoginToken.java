@@ -8,20 +8,17 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * What a user gets for a password, as clients of etcd want it: {@code login.<user>.<expires>.<signature>}. Nothing of it is stored. Every
+ * What a user gets for a password, as clients of etcd want it: {@code login.<user>.<expires>.<signature>}. The token is not stored. Every
  * node of the cluster can check it, because it is signed with the cluster's secret. The hash of the password is signed, too, so that a new
  * password ends it.
  *
- * @param expiresAtMillis Unix
+ * @param expiresAtMillis Unix time, unless {@link LoginRenewals} extends it
  */
-record LoginToken(String user, long expiresAtMillis) {
+record LoginToken(String user, String passwordHash, long expiresAtMillis) {
     private static final String PREFIX = "login.";
 
-    /**
-     * @param sign makes a signature that only the cluster can make
-     * @param passwordHash of the user
-     */
-    String text(UnaryOperator<String> sign, String passwordHash) {
+    /** @param sign makes a signature that only the cluster can make */
+    String text(UnaryOperator<String> sign) {
         String name = Base64.getUrlEncoder().withoutPadding().encodeToString(user.getBytes(StandardCharsets.UTF_8));
         String content = PREFIX + name + "." + expiresAtMillis;
         return content + "." + sign.apply(content + "." + passwordHash);
@@ -45,9 +42,10 @@ record LoginToken(String user, long expiresAtMillis) {
         } catch (IllegalArgumentException malformed) {
             return Optional.empty();
         }
+        String hash = passwordHash.apply(user);
         boolean signed = MessageDigest.isEqual(
-                sign.apply(content + "." + passwordHash.apply(user)).getBytes(StandardCharsets.UTF_8),
+                sign.apply(content + "." + hash).getBytes(StandardCharsets.UTF_8),
                 text.substring(end + 1).getBytes(StandardCharsets.UTF_8));
-        return signed ? Optional.of(new LoginToken(user, expires.get())) : Optional.empty();
+        return signed ? Optional.of(new LoginToken(user, hash, expires.get())) : Optional.empty();
     }
 }

@@ -5,6 +5,7 @@ import dev.parley.coordination.lock.LockWait.Ended;
 import dev.parley.coordination.lock.LockWait.Queued;
 import dev.parley.http.api.answer.LockAnswers;
 import dev.parley.http.api.answer.Outcomes;
+import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.WriteHeaders;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
@@ -40,16 +41,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /** {@code /v1/locks} and {@code /v1/semaphores}, and what elections have in common with them. */
 public final class LockResource implements Resource {
 
     private final LongSupplier nanos;
     private final BooleanSupplier stopping;
+    private final Predicate<Caller> isRevoked;
 
-    public LockResource(LongSupplier nanos, BooleanSupplier stopping) {
+    public LockResource(LongSupplier nanos, BooleanSupplier stopping, Predicate<Caller> isRevoked) {
         this.nanos = nanos;
         this.stopping = stopping;
+        this.isRevoked = isRevoked;
     }
 
     @Override
@@ -117,13 +121,15 @@ public final class LockResource implements Resource {
         return result instanceof Result.Decided(Outcome.LockQueued queued, long at)
                 ? await(
                         request,
-                        new Queued(body.command(), queued, body.patience(), round, timeout, () -> isOver(request)))
+                        new Queued(
+                                body.command(),
+                                queued,
+                                body.patience(),
+                                round,
+                                timeout,
+                                request::isClientGone,
+                                () -> isRevoked.test(request.caller())))
                 : Outcomes.answer(result, Outcomes.Asked.of(body.command()));
-    }
-
-    /** Also when the right to the lock has ended. */
-    private static boolean isOver(ApiRequest request) {
-        return request.isClientGone() || !request.caller().isStillAllowed();
     }
 
     private Answer await(ApiRequest request, Queued queued) {
@@ -149,9 +155,8 @@ public final class LockResource implements Resource {
                         + " will be removed at the latest when lease " + lease + " ends.");
             case Ended.Stopping stopping -> throw Outcomes.refusal(Replica.Refusal.STOPPING);
             case Ended.ClientGone gone ->
-                throw request.caller().isStillAllowed()
-                        ? new Request.ClientGone(new EOFException("the client hung up while it waited for a lock"))
-                        : Outcomes.refusal(Replica.Refusal.NO_RIGHT);
+                throw new Request.ClientGone(new EOFException("the client hung up while it waited for a lock"));
+            case Ended.Revoked revoked -> throw Outcomes.refusal(Replica.Refusal.NO_RIGHT);
         };
     }
 

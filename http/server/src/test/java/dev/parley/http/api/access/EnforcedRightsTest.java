@@ -320,9 +320,8 @@ final class EnforcedRightsTest {
         Map<Integer, Integer> statuses = new TreeMap<>();
         for (int i = 0; i < 100; i++) {
             HttpResponse<String> answer =
-                    switch (i % 3) {
+                    switch (i % 2) {
                         case 0 -> from(guesser, server.port(), "/v1/kv/orders/none", basic("eve", "wrong" + i), "");
-                        case 1 -> from(guesser, server.port(), "/v1/kv/orders/none", "Bearer parley_wrong" + i, "");
                         default -> {
                             String login = "{\"name\":\"eve\",\"password\":\"wrong" + i + "\"}";
                             yield from(guesser, server.port(), "/v3/auth/authenticate", "", login);

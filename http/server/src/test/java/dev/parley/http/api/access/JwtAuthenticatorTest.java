@@ -109,7 +109,6 @@ final class JwtAuthenticatorTest {
     }
 
     private void assertRefused(String reason, String token) {
-        now.addAndGet(1_000); // stays below the limit on failed logins
         HttpReply reply = await().until(() -> read(token), decided -> decided.status() != 503);
         assertEquals(401, reply.status(), reply::body);
         assertTrue(reply.body().contains(reason), reply::body);

@@ -216,8 +216,7 @@ final class RightsMatrixTest {
     private void compare(Row row, String client, List<String> wrong) throws Exception {
         String expected = row.expected(client);
         Got got = send(row, client);
-        // A client may show only so many wrong tokens.
-        int status = got.status() == 429 && client.equals("wrong_token") ? 401 : got.status();
+        int status = got.status();
         boolean isAnswered = status != 401 && status != 403 && (status < 500 || status == 503);
         boolean fits =
                 switch (expected) {
