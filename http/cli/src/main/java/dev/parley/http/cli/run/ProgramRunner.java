@@ -193,6 +193,9 @@ final class ProgramRunner implements AutoCloseable {
         // Variables cannot be changed later, and would hide the newer values of a program that reloads.
         Map<String, String> variables = options.mode() == UpdateMode.RESTART ? withVariables(config) : environment;
         try {
+            if (options.signal().isPresent()) {
+                PosixSignals.makeDeliverable(options.signal().get());
+            }
             synchronized (starting) {
                 ChildProcess started = ChildProcess.program(options.program(), variables);
                 configuredAt = System.nanoTime();

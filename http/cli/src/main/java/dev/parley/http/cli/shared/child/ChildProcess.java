@@ -148,6 +148,7 @@ public final class ChildProcess implements AutoCloseable {
         Optional<SharedTerminal> terminal =
                 !leadsSession && hasTerminal() ? Optional.of(new SharedTerminal()) : Optional.empty();
         try {
+            PosixSignals.makeDeliverable("TERM");
             // Like standard input, the caller's other descriptors belong to the program and not to shell commands.
             if (builder.redirectInput().equals(Redirect.INHERIT) && InheritedDescriptors.exist()) {
                 var descriptors = new InheritedDescriptors();

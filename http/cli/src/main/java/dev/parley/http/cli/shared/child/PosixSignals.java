@@ -8,11 +8,16 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Handles signals to this JVM, until it is closed.
@@ -26,6 +31,8 @@ public final class PosixSignals implements AutoCloseable {
 
     /** A shell adds this to the number of the signal that has ended a process. */
     static final int SIGNALLED = 128;
+
+    private static final String IGNORED_FIELD = "SigIgn:";
 
     private record Registration(Object signal, Object formerHandler) {}
 
@@ -83,17 +90,40 @@ public final class PosixSignals implements AutoCloseable {
         return exitCodeOf(name);
     }
 
-    /**
-     * Keeps SIGQUIT from printing the threads of this JVM, which Java's API does not allow. A C function without any effect becomes the
-     * handler, because children would inherit an ignored signal.
-     */
+    /** Keeps SIGQUIT from printing the threads of this JVM, which Java's API does not allow. */
     static void muteQuit() {
         try {
-            var libc = new CLibrary();
-            libc.call("signal", number("QUIT").orElseThrow(), libc.addressOf("getpid"));
+            discard("QUIT");
         } catch (IOException unsupported) {
             // The thread dump is only a nuisance.
         }
+    }
+
+    /**
+     * Lets future children receive a signal that this JVM was started to ignore, as {@code nohup} does with SIGHUP, and a script does with
+     * SIGINT for its background jobs. A child would inherit that, and a shell cannot even trap such a signal. This JVM stays immune to it.
+     */
+    public static void makeDeliverable(String name) throws IOException {
+        if (isIgnored(name)) {
+            discard(name);
+        }
+    }
+
+    private static boolean isIgnored(String name) {
+        try (Stream<String> status = Files.lines(Path.of("/proc/self/status"), StandardCharsets.ISO_8859_1)) {
+            return status.filter(line -> line.startsWith(IGNORED_FIELD))
+                    .map(line -> new BigInteger(
+                            line.substring(IGNORED_FIELD.length()).strip(), 16))
+                    .anyMatch(mask -> mask.testBit(number(name).orElseThrow() - 1));
+        } catch (IOException notLinux) {
+            return false;
+        }
+    }
+
+    /** Makes a C function without any effect the handler. Unlike an ignored signal, a handled one has its default action in a child. */
+    private static void discard(String name) throws IOException {
+        var libc = new CLibrary();
+        libc.call("signal", number(name).orElseThrow(), libc.addressOf("getpid"));
     }
 
     @Override
