@@ -543,6 +543,7 @@ schemas:
   CredentialEntry:
     kind: hook or issuer
     name: The name of the hook or issuer
+    mod_revision: The revision that last changed the hook or issuer
     keys: The id of the key that the secret needs; empty if it is stored as plain text
     problem: Why this node cannot decrypt the secret
   SecretSummary:

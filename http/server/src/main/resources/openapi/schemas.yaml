@@ -133,6 +133,11 @@ answer headers:
   (Preference-Applied): [text, The wait time that the node accepted from the Prefer header]
   (Retry-After): [integer, How many seconds to wait before a retry]
 
+# Names under which a release described a schema. Programs that use a generated client may still refer to them.
+former names:
+  NewChatMessage: ChatMessageToSend
+  NewToken: IssuedToken
+
 schemas:
   NumberOrText: integer or text
   Problem: {type: text, title: text, status: integer, detail: text, (outcome): text, (field): text, request_id: text, node: text, "*": json}
@@ -240,7 +245,7 @@ schemas:
   SealedSecret: {sealed: text}
   SecretEntry: {path: text, mod_revision: integer, staged: boolean, keys: [text], (problem): text}
   SecretList: {revision: integer, keys: [text], items: [SecretEntry], (credentials): [CredentialEntry], (hidden_outdated): integer}
-  CredentialEntry: {kind: text, name: text, keys: [text], (problem): text}
+  CredentialEntry: {kind: text, name: text, (mod_revision): integer, keys: [text], (problem): text}
   SecretSummary: {stored: integer, unopenable: integer, keys: [text], missing_keys: [text]}
   Release: {changes: [ConfigChange], (comment): text, (unchanged): UnchangedSince, (restores): integer}
   Rollback: {(path): text, (prefix): text, revision: integer, (comment): text, (unchanged): UnchangedSince, (abort_rollouts): boolean}

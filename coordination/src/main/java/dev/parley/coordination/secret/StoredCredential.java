@@ -47,6 +47,14 @@ public record StoredCredential(String kind, String name, String stored) {
                 .toList();
     }
 
+    /** The revision that last changed the hook or issuer, which must exist in the view. */
+    public long revision(StateView view) {
+        long newest = view.position().revision();
+        return kind.equals(HOOK)
+                ? Hooks.find(view, name, newest).orElseThrow().revision()
+                : Access.issuer(view, name, newest).orElseThrow().revision();
+    }
+
     public boolean isSealed() {
         return stored.startsWith(SealedText.PREFIX);
     }

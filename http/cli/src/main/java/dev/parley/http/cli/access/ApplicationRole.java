@@ -67,6 +67,21 @@ public record ApplicationRole(String name, List<Permission> permissions) {
                 Stream.concat(permissions.stream(), turns.stream()).toList());
     }
 
+    /** This role without the semaphores through which the application's instances take turns at restarting. */
+    public ApplicationRole withoutRestarts(String application) {
+        return new ApplicationRole(
+                name,
+                permissions.stream()
+                        .filter(permission -> !isForRestarts(permission, application))
+                        .toList());
+    }
+
+    public static boolean isForRestarts(Permission permission, String application) {
+        return permission.kind() == AccessKind.LOCK
+                && !permission.range().isEmpty()
+                && prefix(RestartSemaphore.stem(application) + ".").contains(permission.range());
+    }
+
     private static List<Permission> forLocks(KeyRange names) {
         return List.of(
                 new Permission(Verb.READ, AccessKind.LOCK, names), new Permission(Verb.WRITE, AccessKind.LOCK, names));

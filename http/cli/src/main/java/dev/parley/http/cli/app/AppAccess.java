@@ -102,7 +102,7 @@ final class AppAccess {
         if (isForConfiguration(permission)) {
             return Stream.of(renamed(permission, application, newName));
         }
-        if (isForRestarts(permission)) {
+        if (ApplicationRole.isForRestarts(permission, application)) {
             return Stream.of(renamed(permission, RestartSemaphore.stem(application), RestartSemaphore.stem(newName)));
         }
         // The permission for its keys is what marks a role as an application's own.
@@ -185,7 +185,8 @@ final class AppAccess {
         List<AppStep> steps = new ArrayList<>();
         roles.forEach((role, permissions) -> {
             List<Permission> kept = permissions.stream()
-                    .filter(permission -> !isForConfiguration(permission) && !isForRestarts(permission))
+                    .filter(permission ->
+                            !isForConfiguration(permission) && !ApplicationRole.isForRestarts(permission, application))
                     .toList();
             if (!ownRoles.containsKey(role) && kept.size() < permissions.size()) {
                 steps.add(putRole("remove the permissions for " + application + "/ from the role " + role, role, kept));
@@ -198,13 +199,6 @@ final class AppAccess {
         return permission.kind().namesConfigPaths()
                 && !permission.range().isEmpty()
                 && range(application).contains(permission.range());
-    }
-
-    private boolean isForRestarts(Permission permission) {
-        return permission.kind() == AccessKind.LOCK
-                && !permission.range().isEmpty()
-                && KeyRange.prefix(Bytes.utf8(RestartSemaphore.stem(application) + "."))
-                        .contains(permission.range());
     }
 
     private static KeyRange range(String name) {

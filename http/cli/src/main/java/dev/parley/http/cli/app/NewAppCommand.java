@@ -8,11 +8,13 @@ import dev.parley.http.cli.access.ApplicationRole;
 import dev.parley.http.cli.access.ClaimOptions;
 import dev.parley.http.cli.shared.client.AccessFile;
 import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.client.ProfileOption;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -65,10 +67,7 @@ public final class NewAppCommand extends AccessCommands.Asking {
                         .println("the role " + other.name() + " no longer grants access to the resources of " + name);
             }
         }
-        putRole(role.name(), role.permissionTexts())
-                .json()
-                .path("warnings")
-                .forEach(warning -> note("warning: " + warning.asText()));
+        putGrantable(role).json().path("warnings").forEach(warning -> note("warning: " + warning.asText()));
         putUser(role.user(), List.of(role.name()), binding);
         claims.warnOfWildcards(terminal);
         if (out == null) {
@@ -77,6 +76,25 @@ public final class NewAppCommand extends AccessCommands.Asking {
         }
         makeToken(role.user(), "", out);
         tell("user", role.user(), "user " + role.user() + ", token in " + out);
+    }
+
+    /** Nobody can grant a permission that they lack, and an application also works without the one for restarts. */
+    private NodeAnswer putGrantable(ApplicationRole role) {
+        try {
+            return putRole(role.name(), role.permissionTexts());
+        } catch (CommandFailure refused) {
+            if (refused.status() != 403) {
+                throw refused;
+            }
+        }
+        List<String> granted = role.withoutRestarts(name).permissionTexts();
+        NodeAnswer answer = putRole(role.name(), granted);
+        String omitted = role.permissionTexts().stream()
+                .filter(permission -> !granted.contains(permission))
+                .collect(Collectors.joining("\" and \"", "\"", "\""));
+        note("warning: you cannot grant " + omitted + ", so parley run --max-restarting will not limit restarts"
+                + " until an administrator adds them to the role " + role.name());
+        return answer;
     }
 
     private ApplicationRole wantedRole() {

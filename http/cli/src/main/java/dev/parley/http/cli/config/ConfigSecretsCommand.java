@@ -102,7 +102,10 @@ public final class ConfigSecretsCommand extends AskingCommand {
         JsonNode currentKey = list.path("keys").path(0);
         list.path("items").forEach(secret -> ((ObjectNode) secret).put("state", state(secret, currentKey)));
         for (JsonNode credential : list.path("credentials")) {
+            // Every row has the fields of an entry. A node of version 1.1 reports no revision, which becomes 0.
             ((ObjectNode) credential)
+                    .put("mod_revision", credential.path("mod_revision").asLong())
+                    .put("staged", false)
                     .put(
                             "path",
                             credential.path("kind").asText() + ":"

@@ -239,7 +239,12 @@ final class TeamCommandsTest {
         as("admin", "config", "delete", "a/b");
 
         String history = as("admin", "config", "history");
-        Stream.of("a/b = 1  by", "a/b = 2 (was 1)", "stage 1 (3, was 2)", "(3 reverted to 2)", "a/b deleted (was 2)")
+        Stream.of(
+                        "a/b = 1  by",
+                        "  (was 1)",
+                        "stage 1  (3, was 2)",
+                        "  (3 reverted to 2)",
+                        "a/b deleted  by admin  (was 2)")
                 .forEach(part -> assertContains(part, history));
     }
 }

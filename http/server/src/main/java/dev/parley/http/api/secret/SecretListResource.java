@@ -72,6 +72,7 @@ public final class SecretListResource implements Resource {
                 hidden += credential.isSealed() && !credential.isCurrent(keys) ? 1 : 0;
             } else if (credential.isSealed() || canSeal) {
                 json.object().name("kind").text(credential.kind()).name("name").text(credential.name());
+                json.name("mod_revision").number(credential.revision(view));
                 json.name("keys").array();
                 credential.keyId().ifPresent(json::text);
                 json.endArray();

@@ -150,7 +150,17 @@ class OpenApiTest {
     void noSchemaHasTheNameOfAnotherOnesConstructor() {
         JsonNode schemas = document.at("/components/schemas");
         assertFalse(schemas.isEmpty());
-        schemas.fieldNames().forEachRemaining(name -> assertFalse(schemas.has("New" + name), name));
+        schemas.fieldNames()
+                .forEachRemaining(name -> assertFalse(schemas.path("New" + name).has("properties"), name));
+    }
+
+    @Test
+    void aRenamedSchemaKeepsItsFormerNameAsAnAlias() {
+        Map.of("NewToken", "IssuedToken", "NewChatMessage", "ChatMessageToSend").forEach((former, current) -> {
+            JsonNode alias = document.at("/components/schemas/" + former);
+            assertEquals(ShortSchemas.REFERENCE + current, alias.path("$ref").asText());
+            assertEquals(former + "Schema", alias.path("x-go-name").asText());
+        });
     }
 
     @Test

@@ -152,33 +152,34 @@ public final class ConfigHistoryCommand extends AskingCommand {
         }
     }
 
+    /** Scripts split a line at two spaces, so anything new must follow the existing fields. */
     private static String line(JsonNode item) {
         if (item.path("type").asText().equals("rollout")) {
             return item.path("revision") + "  " + item.path("at").asText() + "  "
                     + item.path("path").asText() + " in roll-out "
                     + item.path("rollout").asText() + ": "
-                    + item.path("state").asText() + ", stage " + item.path("stage") + stagedValues(item)
-                    + words("  ", item.path("reason")) + authorization(item);
+                    + item.path("state").asText() + ", stage " + item.path("stage")
+                    + words("  ", item.path("reason")) + authorization(item) + stagedValues(item);
         }
         boolean put = item.path("type").asText().equals("put");
         return item.path("revision") + "  " + item.path("at").asText() + "  "
                 + item.path("path").asText() + (put ? " = " + item.path("value") : " deleted")
-                + (item.has("previous") ? " (was " + item.path("previous") + ")" : "")
-                + words("  by ", item.path("author")) + words("  ", item.path("comment")) + authorization(item);
+                + words("  by ", item.path("author")) + words("  ", item.path("comment")) + authorization(item)
+                + (item.has("previous") ? "  (was " + item.path("previous") + ")" : "");
     }
 
     private static String stagedValues(JsonNode step) {
         if (step.has("old_values_omitted")) {
-            return step.has("value") ? " (" + step.path("value") + ")" : "";
+            return step.has("value") ? "  (" + step.path("value") + ")" : "";
         }
         if (!step.has("value") && !step.has("previous") && !step.has("reverted")) {
             return ""; // an older node does not report the old values
         }
         String stable = step.has("previous") ? step.path("previous").toString() : "unset";
         if (List.of("stopped", "aborted").contains(step.path("state").asText())) {
-            return " (" + (step.has("reverted") ? step.path("reverted") : "deletion") + " reverted to " + stable + ")";
+            return "  (" + (step.has("reverted") ? step.path("reverted") : "deletion") + " reverted to " + stable + ")";
         }
-        return " (" + (step.has("value") ? step.path("value") : "deleted")
+        return "  (" + (step.has("value") ? step.path("value") : "deleted")
                 + (step.has("previous") ? ", was " + stable : "") + ")";
     }
 
