@@ -92,6 +92,24 @@ final class KubernetesSchemaTest {
     }
 
     @Test
+    @DisplayName("the component backups-claim adopts the existing claim, and the documented restore spares it")
+    void theBackupsSurvivePruningAndARestore() throws IOException {
+        KubernetesResource plain = KubernetesResource.in(KubernetesResource.BASE.resolve("backups-claim.yaml"))
+                .getFirst();
+        KubernetesResource kept = KubernetesResource.in(KubernetesResource.BASE.resolve("backups-claim/claim.yaml"))
+                .getFirst();
+        assertEquals(plain.name(), kept.name());
+        assertEquals(plain.content().path("spec"), kept.content().path("spec"));
+
+        String label = kept.content().at("/metadata/labels").fieldNames().next();
+        assertEquals(
+                List.of("$ kubectl delete -k . --selector '!" + label + "'"),
+                Files.readAllLines(KubernetesResource.DOCKER.resolve("README.md")).stream()
+                        .filter(line -> line.startsWith("$ kubectl delete -k"))
+                        .toList());
+    }
+
+    @Test
     @DisplayName("each kustomization names all files beside it")
     void noFileIsForgotten() throws Exception {
         try (Stream<Path> files = Files.walk(KubernetesResource.BASE)) {
