@@ -1,7 +1,8 @@
 // Computes changes of entries. Users edit a value by the name that a service sees, such as db.pool, which a layer can store as the entry
 // db/pool, as the entry db.pool, or as a member of the entry db. All entries here are Maps from a path to its value.
-import { sameJson } from '../../lib/json.js';
+import { sameJson, toJson } from '../../lib/json.js';
 import { areMapKeys, flatten, keyOf, nameOf, pathsAbove, relativeTo, segmentOf, settingOf } from '../config/files/paths.js';
+import { spellingsInStep } from './spellings.js';
 
 /**
  * @param wanted [path, value] pairs, with undefined for a path to delete
@@ -59,12 +60,9 @@ function placeOf(entries, leaves, path) {
 
 const membersOf = ({ path, entry }) => path.slice(entry.length).split('/').slice(1).map(keyOf);
 
-/** Whether programs take two names for one, as an environment variable or as Spring does. The rules are those of Spellings.java. */
-function isSameSetting(a, b) {
-  const variable = (name) => name.toUpperCase().replaceAll(']', '').replace(/[^A-Z\d]/gu, '_');
-  const relaxed = (name) => name.replace(/\[[^\]]*\]?|[^[]+/g, (part) => (part.startsWith('[') ? part : part.toLowerCase().replace(/[-_]/g, '')));
-  return variable(a) === variable(b) || relaxed(a) === relaxed(b);
-}
+/** The other names among the leaves of a layer that are the same setting as this one. */
+const otherSpellings = (leaves, name) => spellingsInStep(name,
+  new Map(leaves.map((leaf) => [leaf.name, typeof leaf.value === 'string' ? leaf.value : toJson(leaf.value)])));
 
 /**
  * The entry that gives a name its value in a layer: the one that already defines the name, if necessary in another spelling.
@@ -74,7 +72,8 @@ function isSameSetting(a, b) {
 export function entryFor(entries, layer, name, value, path = pathOf(name)) {
   const own = relativeTo(layer, entries);
   const leaves = leavesOf(own);
-  const place = leaves.find((leaf) => leaf.name === name) ?? leaves.find((leaf) => isSameSetting(leaf.name, name)) ?? placeOf(own, leaves, path);
+  const [spelling] = otherSpellings(leaves, name);
+  const place = leaves.find((leaf) => leaf.name === name) ?? leaves.find((leaf) => leaf.name === spelling) ?? placeOf(own, leaves, path);
   return { path: layer + place.entry, value: withMember(own.get(place.entry), membersOf(place), value) };
 }
 
@@ -99,6 +98,9 @@ export function changesFor(entries, edits) {
     edited.set(entry.path, entry.value);
   }
   const changed = new Set(changesToReplace(entries, edited).map(({ path }) => path));
-  for (const { layer, name, value } of writes) replace(layer, (leaf) => changed.has(layer + leaf.entry) && isSameSetting(leaf.name, name), value);
+  for (const { layer, name, value } of writes) {
+    const names = [name, ...otherSpellings(leavesOf(relativeTo(layer, entries)), name)];
+    replace(layer, (leaf) => changed.has(layer + leaf.entry) && names.includes(leaf.name), value);
+  }
   return changesToReplace(entries, edited);
 }

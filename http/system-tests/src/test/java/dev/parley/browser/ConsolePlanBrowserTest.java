@@ -122,6 +122,7 @@ final class ConsolePlanBrowserTest {
         anEntryIsPublishedWithItsOtherSpellings();
         anEditKeepsTheStoredSpelling();
         aDraftOfSeveralValuesChangesAllSpellings();
+        anEditLeavesSimilarKeysAlone();
         aNodeWithoutPlansIsExplained();
     }
 
@@ -227,6 +228,16 @@ final class ConsolePlanBrowserTest {
                         "put \"orders/prod/hosts\" [\"d\"]",
                         "put \"orders/prod/timeout\" 4"),
                 console.lastRelease().stream().sorted().toList());
+    }
+
+    private void anEditLeavesSimilarKeysAlone() {
+        console.run("config set orders/_base/keys/s-11-2 1");
+        console.run("config set orders/prod/keys {\"s-1-12\":1}");
+        visit("services?service=orders");
+        edit("keys.s-11-2", "2");
+        click("Preview and publish…");
+        confirm("Publish");
+        assertEquals(List.of("put \"orders/prod/keys\" {\"s-1-12\":1,\"s-11-2\":2}"), console.lastRelease());
     }
 
     private void edit(String name, String value) {

@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
  */
 public record EntryLeaf(long name, long nameWithoutIndexes, String key, JsonNode value) {
     private static final Pattern INDEX = Pattern.compile("\\[\\d+]");
+    private static final Pattern NUMBER = Pattern.compile("\\d+");
     private static final long FNV_OFFSET = 0xcbf29ce484222325L;
     private static final long FNV_PRIME = 0x100000001b3L;
 
@@ -69,8 +70,11 @@ public record EntryLeaf(long name, long nameWithoutIndexes, String key, JsonNode
         return new EntryLeaf(extend(name, memberKey), extend(nameWithoutIndexes, unindexed), unindexed, member);
     }
 
+    /** A letter marks the end of each number, so that {@code shop-1-12} differs from {@code shop-11-2}. */
     private static long extend(long hash, String text) {
-        return text.codePoints()
+        return NUMBER.matcher(text)
+                .replaceAll("$0n")
+                .codePoints()
                 .filter(Character::isLetterOrDigit)
                 .mapToLong(Character::toLowerCase)
                 .reduce(hash, (sum, letter) -> (sum ^ letter) * FNV_PRIME);

@@ -1,6 +1,5 @@
 package dev.parley.http.appconfig;
 
-import dev.parley.store.config.Spellings;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -21,9 +20,9 @@ final class RelaxedProperties {
 
     RelaxedProperties(List<ConfigLine> lines) {
         List<ConfigLine> kept = withListsReplaced(lines);
-        Map<String, List<ConfigLine>> spellings = ConfigLine.group(kept, Spellings::relaxed);
+        Map<String, List<ConfigLine>> spellings = ConfigLine.group(kept, SettingNames::property);
         for (ConfigLine line : kept) {
-            ConfigLine strongest = Objects.requireNonNull(spellings.get(Spellings.relaxed(line.name())))
+            ConfigLine strongest = Objects.requireNonNull(spellings.get(SettingNames.property(line.name())))
                     .getFirst();
             scalars.add((strongest.rank() > line.rank() ? strongest : line).named(line.name()));
             if (!line.hasValueOf(strongest)) {
@@ -38,7 +37,7 @@ final class RelaxedProperties {
         List<ConfigLine> copies = new ArrayList<>();
         var budget = new ExpansionBudget();
         for (List<ConfigLine> setting : ConfigLine.group(
-                        lines, name -> Spellings.relaxed(PropertyNames.withoutIndex(name)))
+                        lines, name -> SettingNames.property(PropertyNames.withoutIndex(name)))
                 .values()) {
             if (setting.stream().allMatch(line -> line.startedList().isEmpty())) {
                 continue;

@@ -1,6 +1,9 @@
 package dev.parley.http.appconfig;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.store.data.Bytes;
+import java.util.List;
+import java.util.Map;
 
 /**
  * A value for a form that has neither lists nor objects.
@@ -8,6 +11,16 @@ import com.fasterxml.jackson.databind.JsonNode;
  * @param path of the entry that holds the value, for error messages
  */
 public record Scalar(String name, JsonNode value, String path) {
+    /** The scalars of one entry, whose path is relative to its layer. Empty if the value is too large for any program to read. */
+    public static List<Scalar> allIn(String path, JsonNode value) {
+        try {
+            ConfigLayer layer = new ConfigLayer("", Map.of(path, Bytes.utf8(value.toString())));
+            return MergedConfig.of(List.of(layer)).scalars();
+        } catch (UnrepresentableConfig tooLarge) {
+            return List.of();
+        }
+    }
+
     /** A string without its quotes, and any other value as JSON. */
     public String text() {
         return value.isTextual() || value.isIntegralNumber() || value.isBoolean() ? value.asText() : value.toString();

@@ -6,13 +6,16 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Suppliers;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.ExpansionBudget;
 import dev.parley.http.appconfig.JsonEquality;
 import dev.parley.http.appconfig.MergedConfig;
 import dev.parley.http.appconfig.Property;
 import dev.parley.http.appconfig.PropertyNames;
+import dev.parley.http.appconfig.SpellingIndex;
 import dev.parley.http.appconfig.UnrepresentableConfig;
 import dev.parley.http.message.JsonReader;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
@@ -29,6 +32,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,11 +101,20 @@ public final class LayerEditor {
     }
 
     /**
-     * The changes that give the layer's other spellings the values of the written entries.
+     * The changes that give the layer's other spellings the values of the written entries, unless they are {@linkplain LayerValues separate
+     * settings}.
      *
+     * @param layer without the changes
      * @param changes of this layer; the changed entries themselves stay as they are
      */
     public static List<ConfigChange> followers(ConfigLayer layer, List<ConfigChange> changes) {
+        Supplier<LayerValues> values = Suppliers.memoize(() -> new LayerValues(layer));
+        return followers(layer, changes, name -> values.get().separateFrom(name));
+    }
+
+    /** @param spared for each written name, the other spellings that keep their values */
+    static List<ConfigChange> followers(
+            ConfigLayer layer, List<ConfigChange> changes, Function<String, Set<String>> spared) {
         Map<String, Bytes> others = new LinkedHashMap<>(layer.entries());
         Map<String, Bytes> written = new LinkedHashMap<>();
         for (ConfigChange change : changes) {
@@ -115,7 +129,8 @@ public final class LayerEditor {
             var editor = new LayerEditor(new ConfigLayer(layer.prefix(), others));
             MergedConfig.of(List.of(new ConfigLayer(layer.prefix(), written)))
                     .properties()
-                    .forEach(property -> editor.overwrite(NamedSetting.single(property), Set.of()));
+                    .forEach(
+                            property -> editor.overwrite(NamedSetting.single(property), spared.apply(property.name())));
             return editor.changes();
         } catch (UnrepresentableConfig tooLarge) {
             // No application can read such a layer, and the effect of the change says so.
@@ -132,7 +147,7 @@ public final class LayerEditor {
      */
     void assign(NamedSetting setting, boolean needsExactName, Set<String> spared) {
         if (!setting.isList()) {
-            stored.indexedElementsOf(setting.name()).forEach(this::remove);
+            without(spared, stored.indexedElementsOf(setting.name())).forEach(this::remove);
         }
         boolean isStored = overwrite(setting, spared);
         for (Property part : setting.parts()) {
@@ -147,28 +162,37 @@ public final class LayerEditor {
     /** Returns whether some stored value now stands for the whole setting. */
     private boolean overwrite(NamedSetting setting, Set<String> spared) {
         if (setting.isIndexed()) {
-            replaceElements(setting);
+            replaceElements(setting, spared);
             return false;
         }
         JsonNode value = setting.value();
-        Set<Property> spellings = stored.named(setting.name());
-        spellings.removeIf(spelling -> spared.contains(spelling.name()));
+        Set<Property> spellings = without(spared, stored.named(setting.name()));
         for (Property spelling : spellings) {
             JsonNode current = JsonReader.stored(spelling.json());
             write(spelling, spelling.name().equals(setting.name()) ? value : inTypeOf(current, value));
         }
         if (value.isArray()) {
-            stored.elementsOf(setting.name()).forEach(this::remove);
+            without(spared, stored.elementsOf(setting.name())).forEach(this::remove);
         }
-        Set<ListElement> elements = value.isContainerNode() ? Set.of() : listElements.named(setting.name());
+        Set<ListElement> elements = value.isContainerNode()
+                ? Set.of()
+                : Sets.filter(listElements.named(setting.name()), element -> !isSpared(spared, element.name()));
         elements.forEach(element -> write(element, value));
         return !spellings.isEmpty() || !elements.isEmpty();
     }
 
+    private static Set<Property> without(Set<String> spared, Set<Property> properties) {
+        return Sets.filter(properties, property -> !isSpared(spared, property.name()));
+    }
+
+    private static boolean isSpared(Set<String> spared, String name) {
+        return spared.contains(name) || spared.contains(PropertyNames.withoutIndex(name));
+    }
+
     /** A list is replaced as a whole, so only the elements that have exactly the name of a new one stay in their places. */
-    private void replaceElements(NamedSetting list) {
+    private void replaceElements(NamedSetting list, Set<String> spared) {
         Map<String, Property> wanted = Maps.uniqueIndex(list.parts(), Property::name);
-        for (Property former : stored.related(list.name(), true)) {
+        for (Property former : without(spared, stored.related(list.name(), true))) {
             Property part = wanted.get(former.name());
             write(former, part == null ? MissingNode.getInstance() : JsonReader.stored(part.json()));
         }

@@ -5,12 +5,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.appconfig.ConfigLayer;
-import dev.parley.http.appconfig.ConfigVariables;
 import dev.parley.http.appconfig.JsonEquality;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.MergedConfig;
 import dev.parley.http.appconfig.Property;
 import dev.parley.http.appconfig.PropertyNames;
+import dev.parley.http.appconfig.SettingNames;
+import dev.parley.http.appconfig.SpellingIndex;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.Bytes;
 import java.util.ArrayList;
@@ -68,6 +69,7 @@ public final class Promotion {
     private final String sourceLayer;
     private final String targetLayer;
     private final ConfigLayer storedTarget;
+    private final LayerValues targetValues;
     private final SortedMap<String, NamedSetting> source;
     private final SortedMap<String, NamedSetting> target;
     private final SpellingIndex<NamedSetting> sourceSpellings;
@@ -89,6 +91,7 @@ public final class Promotion {
         sourceLayer = sourceStack.getLast().prefix();
         storedTarget = targetStack.getLast();
         targetLayer = storedTarget.prefix();
+        targetValues = new LayerValues(storedTarget);
         source = NamedSetting.of(MergedConfig.of(sourceStack).properties());
         target = NamedSetting.of(MergedConfig.of(targetStack).properties());
         sourceSpellings = new SpellingIndex<>(source.values(), NamedSetting::name);
@@ -160,7 +163,11 @@ public final class Promotion {
         Set<String> matched = new HashSet<>();
         for (NamedSetting setting : source.values()) {
             List<NamedSetting> counterparts = counterparts(setting);
-            targetSpellings.named(setting.name()).forEach(other -> matched.add(other.name()));
+            Set<String> separate = separateInTarget(setting);
+            targetSpellings.named(setting.name()).stream()
+                    .map(NamedSetting::name)
+                    .filter(name -> !separate.contains(name))
+                    .forEach(matched::add);
             counterparts.forEach(other -> matched.add(other.name()));
             if (isEqual(setting, counterparts) || isOverridden(setting)) {
                 continue;
@@ -171,8 +178,7 @@ public final class Promotion {
             } else {
                 requireStillSealed(setting, counterparts);
                 requireOneValue(setting);
-                editor.assign(
-                        resealed(setting, resealer), target.containsKey(setting.name()), distinctSpellings(setting));
+                editor.assign(resealed(setting, resealer), target.containsKey(setting.name()), separate);
                 promoted.add(difference(setting, counterparts));
             }
         }
@@ -193,8 +199,8 @@ public final class Promotion {
     /** The target's settings from which a program would read this one: its exact name, and the spellings of the strongest layer. */
     private List<NamedSetting> counterparts(NamedSetting setting) {
         Set<NamedSetting> spellings = targetSpellings.related(setting.name(), setting.isList());
-        Set<String> distinct = distinctSpellings(setting);
-        spellings.removeIf(other -> distinct.contains(other.name()));
+        Set<String> separate = separateInTarget(setting);
+        spellings.removeIf(other -> separate.contains(other.name()));
         String layer = spellings.isEmpty() ? "" : strongest(spellings).layer();
         return spellings.stream()
                 .filter(other -> other.layer().equals(layer) || other.name().equals(setting.name()))
@@ -231,18 +237,31 @@ public final class Promotion {
         return selected.contains(setting.name()) || (isOwn(setting) && isInSection(setting.name()));
     }
 
-    /**
-     * The spellings to which the source layer gives other values on purpose: keys that differ only in case, and variables such as
-     * {@code user_id} and {@code userid}, which programs get under their own names unless the target has a third spelling.
-     */
-    private Set<String> distinctSpellings(NamedSetting setting) {
+    /** The similar names in the target that either profile shows to be other settings. */
+    private Set<String> separateInTarget(NamedSetting setting) {
         String own = setting.name();
-        boolean keepsOwnName = ConfigVariables.isVariableName(own)
-                && targetSpellings.named(own).stream().allMatch(other -> source.containsKey(other.name()));
+        Set<String> distinct = distinctInSource(setting);
+        Set<String> separate = targetValues.separateFrom(own);
+        for (String other : targetSpellings.lookAlikes(own)) {
+            // A third spelling could belong to either of the source's settings.
+            boolean isDoubtful = !distinct.isEmpty()
+                    && (!SettingNames.mustAgree(own, other)
+                            || distinct.stream().anyMatch(name -> SettingNames.mustAgree(name, other)));
+            if (isDoubtful || sourceSpellings.hasAmbiguousVariable(own)) {
+                separate.add(other);
+            }
+        }
+        separate.addAll(distinct);
+        return separate;
+    }
+
+    /** The spellings to which the source layer gives other values on purpose, such as {@code http_proxy} and {@code HTTP_PROXY}. */
+    private Set<String> distinctInSource(NamedSetting setting) {
+        String own = setting.name();
         return sourceSpellings.named(own).stream()
                 .filter(other -> other.rank() == setting.rank() && !hasValueOf(other, setting))
                 .map(NamedSetting::name)
-                .filter(name -> name.equalsIgnoreCase(own) || (keepsOwnName && ConfigVariables.isVariableName(name)))
+                .filter(name -> name.equalsIgnoreCase(own) || !SettingNames.mustAgree(own, name))
                 .collect(Collectors.toSet());
     }
 
@@ -270,7 +289,7 @@ public final class Promotion {
 
     /** A source layer that contradicts itself must not pass that on to a target that works. */
     private void requireOneValue(NamedSetting setting) {
-        Set<String> distinct = distinctSpellings(setting);
+        Set<String> distinct = distinctInSource(setting);
         for (NamedSetting other : sourceSpellings.named(setting.name())) {
             if (other.rank() == setting.rank()
                     && isSelected(other)

@@ -1,6 +1,7 @@
 package dev.parley.http.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.appconfig.ConfigLayer;
@@ -9,6 +10,8 @@ import dev.parley.http.appconfig.JsonEquality;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.MergedConfig;
 import dev.parley.http.appconfig.Property;
+import dev.parley.http.appconfig.RelatedEntries;
+import dev.parley.http.appconfig.SpellingIndex;
 import dev.parley.http.message.JsonReader;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.Bytes;
@@ -18,6 +21,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -31,6 +35,7 @@ public final class ResultChecks {
     private final List<String> deletedSecrets = new ArrayList<>();
     private final List<String> otherSpellings = new ArrayList<>();
     private final Set<String> contradictions = new TreeSet<>();
+    private final Set<String> lookAlikes = new TreeSet<>();
 
     /** The new values by their paths without the application. A rename deletes each entry under one name and puts it under another. */
     private final Map<String, Bytes> arrivals = new HashMap<>();
@@ -97,7 +102,7 @@ public final class ResultChecks {
 
     /** @param layer with or without the changes */
     public void checkSpellings(ConfigLayer layer, List<ConfigChange> changes) {
-        LayerEditor.followers(layer, changes)
+        LayerEditor.followers(layer, changes, name -> Set.of())
                 .forEach(follower -> otherSpellings.add(follower.path().toString()));
         Map<String, Bytes> written = new LinkedHashMap<>();
         changes.forEach(change -> change.json().ifPresent(json -> written.put(entryOf(layer, change), json)));
@@ -111,6 +116,31 @@ public final class ResultChecks {
                 compared.addAll(group);
                 if (group.size() > 1 && !group.stream().allMatch(other -> hasValueOf(other, definition))) {
                     group.forEach(other -> contradictions.add(other.source().path()));
+                }
+            }
+        }
+        checkLookAlikes(layer, changes, definitions);
+    }
+
+    /** Finds separate settings that programs can confuse, such as {@code GMT+1} and {@code GMT-1}, which become one variable. */
+    private void checkLookAlikes(ConfigLayer layer, List<ConfigChange> changes, List<Property> written) {
+        List<String> changed =
+                changes.stream().map(change -> entryOf(layer, change)).toList();
+        Map<String, Bytes> others =
+                new LinkedHashMap<>(Maps.filterKeys(layer.entries(), new RelatedEntries(changed)::includes));
+        changed.forEach(others::remove);
+        Map<String, Property> byName = new HashMap<>();
+        MergedConfig.of(List.of(new ConfigLayer(layer.prefix(), others)))
+                .properties()
+                .forEach(property -> byName.put(property.name(), property));
+        written.forEach(property -> byName.put(property.name(), property));
+        var names = new SpellingIndex<>(byName.keySet(), name -> name);
+        for (Property property : written) {
+            for (String name : Sets.difference(names.lookAlikes(property.name()), names.named(property.name()))) {
+                Property other = Objects.requireNonNull(byName.get(name));
+                if (!hasValueOf(other, property)) {
+                    lookAlikes.add(layer.prefix() + NamedSetting.pathOf(property));
+                    lookAlikes.add(layer.prefix() + NamedSetting.pathOf(other));
                 }
             }
         }
@@ -148,7 +178,12 @@ public final class ResultChecks {
                                 PlanWarning.Type.OTHER_SPELLING,
                                 contradictions,
                                 list -> "the change gives different values to the spellings of one name in " + list
-                                        + ", so programs may read either value or fail to start"))
+                                        + ", so programs may read either value or fail to start"),
+                        PlanWarning.about(
+                                PlanWarning.Type.OTHER_SPELLING,
+                                lookAlikes,
+                                list -> "the change keeps " + list + " as separate settings, but their names can"
+                                        + " collide as environment variables or Spring properties"))
                 .flatMap(Optional::stream)
                 .toList();
     }

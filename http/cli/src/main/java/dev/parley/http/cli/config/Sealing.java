@@ -1,9 +1,11 @@
 package dev.parley.http.cli.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
 import dev.parley.coordination.secret.SealedText;
-import dev.parley.http.appconfig.EntryLeaf;
 import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.appconfig.Scalar;
+import dev.parley.http.appconfig.SpellingIndex;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
@@ -13,8 +15,6 @@ import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.store.data.Bytes;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /** What {@code config seal} and {@code config set --secret} share: reading a secret, and having a node seal it. */
 final class Sealing {
@@ -70,13 +70,12 @@ final class Sealing {
 
     /** Finds another entry that defines a name of this entry, as {@code db.password} does for {@code db/password}. */
     static Optional<String> overlapping(JsonNode entries, String entry) {
-        Set<Long> names = EntryLeaf.of(entry, entries.path(entry)).stream()
-                .map(EntryLeaf::name)
-                .collect(Collectors.toSet());
+        JsonNode value = entries.optional(entry).orElse(NullNode.getInstance());
+        var names = new SpellingIndex<>(Scalar.allIn(entry, value), Scalar::name);
         return entries.propertyStream()
                 .filter(other -> !other.getKey().equals(entry))
-                .filter(other -> EntryLeaf.of(other.getKey(), other.getValue()).stream()
-                        .anyMatch(leaf -> names.contains(leaf.name())))
+                .filter(other -> Scalar.allIn(other.getKey(), other.getValue()).stream()
+                        .anyMatch(scalar -> !names.named(scalar.name()).isEmpty()))
                 .map(Map.Entry::getKey)
                 .findFirst();
     }

@@ -83,7 +83,8 @@ final class CredentialSealingTest {
             node.useNewestFormat();
             save(keyless);
             assertEquals(
-                    "[{'kind':'hook','name':'chat','keys':[]},{'kind':'issuer','name':'corp','keys':[]}]",
+                    "[{'kind':'hook','name':'chat','mod_revision':1,'keys':[]},"
+                            + "{'kind':'issuer','name':'corp','mod_revision':2,'keys':[]}]",
                     old.get("/v1/config-secrets")
                             .json()
                             .path("credentials")

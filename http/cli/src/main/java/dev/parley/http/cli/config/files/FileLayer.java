@@ -5,9 +5,12 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import dev.parley.http.appconfig.LineForms;
 import dev.parley.http.appconfig.PropertyNames;
+import dev.parley.http.appconfig.SpellingIndex;
 import dev.parley.http.cli.config.files.format.FileFormat;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,6 +22,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /** What the files define below one prefix. A later document replaces the settings of an earlier one. */
 public final class FileLayer {
@@ -27,6 +31,9 @@ public final class FileLayer {
 
     /** For each {@linkplain EntryPaths#setting setting}, its values by path. The settings of later documents come later. */
     private final Map<String, Map<String, FileValue>> settings = new LinkedHashMap<>();
+
+    /** All documents as they were added, including the values that later ones replace. */
+    private final List<List<FileValue>> documents = new ArrayList<>();
 
     private List<String> objectEntries = List.of();
     private boolean isVerbatim;
@@ -99,6 +106,7 @@ public final class FileLayer {
 
     void add(ConfigFile file, List<FileValue> document) {
         files.add(file.name());
+        documents.add(document);
         Map<String, Map<String, FileValue>> added = new HashMap<>();
         for (FileValue value : document) {
             added.computeIfAbsent(EntryPaths.setting(value.path()), absent -> new LinkedHashMap<>())
@@ -137,11 +145,26 @@ public final class FileLayer {
         if (files.size() < 2) {
             return;
         }
-        Map<String, FileValue> strongest = new HashMap<>();
+        Set<String> separateNames = separateNames();
+        List<FileValue> weakestFirst = settings.values().stream()
+                .flatMap(setting -> setting.values().stream())
+                .toList();
+        var positions = new SpellingIndex<>(
+                IntStream.range(0, weakestFirst.size()).boxed().toList(),
+                position -> PropertyNames.of(weakestFirst.get(position).path()));
         for (Map<String, FileValue> setting : List.copyOf(settings.values()).reversed()) {
             setting.replaceAll((path, value) -> {
-                FileValue winner = strongest.computeIfAbsent(naming.apply(PropertyNames.of(path)), absent -> value);
-                if (winner.file().format() != format || winner.file().equals(value.file())) {
+                String name = PropertyNames.of(path);
+                List<FileValue> spellings = positions.named(name).stream()
+                        .sorted()
+                        .map(weakestFirst::get)
+                        .filter(other ->
+                                naming.apply(PropertyNames.of(other.path())).equals(naming.apply(name)))
+                        .toList();
+                FileValue winner = spellings.getLast();
+                if (winner.file().format() != format
+                        || winner.file().equals(value.file())
+                        || separateNames.contains(name)) {
                     return value;
                 }
                 warnings.accept(winner.file().name() + ": " + winner.path() + " also overrides " + path + " of "
@@ -149,6 +172,22 @@ public final class FileLayer {
                 return StoredTypes.like(value.value(), winner.at(path));
             });
         }
+    }
+
+    /** Spellings to which one document gives different values are separate settings. */
+    private Set<String> separateNames() {
+        Set<String> separate = new HashSet<>();
+        for (List<FileValue> document : documents) {
+            Map<String, JsonNode> byName = new HashMap<>();
+            document.forEach(value -> byName.put(PropertyNames.of(value.path()), value.value()));
+            var spellings = new SpellingIndex<>(byName.entrySet(), Map.Entry::getKey);
+            byName.forEach((name, value) -> {
+                if (!spellings.named(name).stream().allMatch(other -> JsonValues.same(other.getValue(), value))) {
+                    separate.add(name);
+                }
+            });
+        }
+        return separate;
     }
 
     /**

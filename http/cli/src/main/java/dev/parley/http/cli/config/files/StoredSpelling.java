@@ -2,14 +2,12 @@ package dev.parley.http.cli.config.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
-import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.LineForms;
-import dev.parley.http.appconfig.MergedConfig;
 import dev.parley.http.appconfig.PropertyNames;
 import dev.parley.http.appconfig.Scalar;
+import dev.parley.http.appconfig.SpellingIndex;
 import dev.parley.http.appconfig.UnrepresentableConfig;
 import dev.parley.http.cli.config.files.format.FileFormat;
-import dev.parley.store.data.Bytes;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -28,6 +26,7 @@ final class StoredSpelling {
     private static final Pattern INDEX = Pattern.compile("\\[[0-9]+]");
 
     private final StoredLayer stored;
+    private final SpellingIndex<String> storedNames;
     private final NavigableMap<String, FileValue> wanted;
     private final Map<String, FileValue> listConflicts = new HashMap<>();
 
@@ -36,13 +35,14 @@ final class StoredSpelling {
 
     StoredSpelling(FileLayer files, StoredLayer stored) {
         this.stored = stored;
+        this.storedNames = new SpellingIndex<>(stored.values().keySet(), PropertyNames::of);
         this.wanted = files.values();
         Set<FileFormat> formats = new HashSet<>();
         wanted.values().forEach(value -> formats.add(value.file().format()));
         if (formats.contains(FileFormat.ENV)) {
             stored.values()
                     .forEach((path, value) -> storedVariables.addAll(
-                            variables(scalars(path, value)).keySet()));
+                            variables(Scalar.allIn(path, value)).keySet()));
         }
         stored.values().forEach((path, value) -> {
             matchUnescapedExport(path);
@@ -65,7 +65,7 @@ final class StoredSpelling {
         stored.values().forEach((path, value) -> {
             byName.put(PropertyNames.of(path), value);
             if (value.isArray()) {
-                scalars(path, value).forEach(element -> byName.putIfAbsent(element.name(), element.value()));
+                Scalar.allIn(path, value).forEach(element -> byName.putIfAbsent(element.name(), element.value()));
             }
         });
         wanted.replaceAll((path, value) -> {
@@ -98,18 +98,19 @@ final class StoredSpelling {
 
     private void matchProperties(String path, JsonNode value) {
         Map<String, String> lines = new HashMap<>();
-        scalars(path, value).forEach(scalar -> lines.put(PropertyNames.escape(scalar.name()), scalar.text()));
+        Scalar.allIn(path, value).forEach(scalar -> lines.put(PropertyNames.escape(scalar.name()), scalar.text()));
         String name = PropertyNames.escape(PropertyNames.of(path));
         keepIfSame(path, value, lines, name + "[", FileFormat.PROPERTIES);
     }
 
     private void matchVariables(String path, JsonNode value) {
-        String name = variables(scalars(path, NullNode.getInstance()))
+        String name = variables(Scalar.allIn(path, NullNode.getInstance()))
                 .keySet()
                 .iterator()
                 .next();
-        if (keepIfSame(path, value, variables(scalars(path, value)), name + "_", FileFormat.ENV)
-                || wanted.containsKey(path)) {
+        if (keepIfSame(path, value, variables(Scalar.allIn(path, value)), name + "_", FileFormat.ENV)
+                || wanted.containsKey(path)
+                || storedNames.hasAmbiguousVariable(name)) {
             return;
         }
         if (isFrom(FileFormat.ENV, name)) {
@@ -184,16 +185,6 @@ final class StoredSpelling {
 
     private boolean isFree(String path) {
         return !wanted.containsKey(path) && EntryPaths.conflict(path, wanted).isEmpty();
-    }
-
-    /** Empty for a value that has no such export, and therefore matches no line. */
-    private static List<Scalar> scalars(String path, JsonNode value) {
-        try {
-            ConfigLayer layer = new ConfigLayer("", Map.of(path, Bytes.utf8(value.toString())));
-            return MergedConfig.of(List.of(layer)).scalars();
-        } catch (UnrepresentableConfig tooLarge) {
-            return List.of();
-        }
     }
 
     private static Map<String, String> variables(List<Scalar> scalars) {
