@@ -183,7 +183,8 @@ public final class ProcessAgent implements AutoCloseable, ProcessHost.Listener {
     }
 
     private void rest(long nanosMax) {
-        if (!reports.isEmpty()) {
+        // A report that is under way needs no polling, because applying it ends the wait below.
+        if (!underWay.containsAll(reports.keySet())) {
             due = true;
             LockSupport.parkNanos(this, NAP.toNanos());
             return;

@@ -29,6 +29,9 @@ final class RetrySchedule {
     private static final Duration ROUND_EVERY = Duration.ofSeconds(1);
     private static final long DELAY_SECONDS_MAX = 30;
 
+    /** Each round makes all nodes scan all placements, so this many rounds are merged when a crowd of processes keeps failing. */
+    static final int MERGED_ROUNDS = 4;
+
     /** An instance that has failed recently, and the command that retries it or, if it is running, confirms its recovery. */
     record Candidate(Placement placement, Optional<PlacementCommand> command) {}
 
@@ -51,9 +54,10 @@ final class RetrySchedule {
         if (!isRoundDue(nowNanos)) {
             return List.of();
         }
-        nextRoundNanos = nowNanos + ROUND_EVERY.toNanos();
+        long rounds = retryFailed && byRevision.size() > ROUND_MIN * DELAY_SECONDS_MAX ? MERGED_ROUNDS : 1;
+        nextRoundNanos = nowNanos + rounds * ROUND_EVERY.toNanos();
         long size = retryFailed
-                ? ROUND_MIN
+                ? rounds * ROUND_MIN
                 : Math.min(ROUND_MAX, ROUND_MIN + inStage(Stage.RUNNING).count());
         retryFailed = false;
 

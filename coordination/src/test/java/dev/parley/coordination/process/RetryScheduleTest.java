@@ -61,9 +61,12 @@ final class RetryScheduleTest {
             String name = "new" + seed;
             set(name, Stage.FAILED, 1);
             for (int delay : List.of(1, 2, 4, 8, 16, 30, 30)) {
-                for (int waited = 0; waited <= delay; waited++) {
-                    assertEquals(waited == delay, round(any -> false).contains(name), "seed " + seed);
+                int latest = seed == 0 ? delay : delay + RetrySchedule.MERGED_ROUNDS;
+                int waited = 0;
+                while (waited <= latest && !round(any -> false).contains(name)) {
+                    waited++;
                 }
+                assertTrue(delay <= waited && waited <= latest, "seed " + seed + " waited " + waited);
             }
         }
     }
@@ -72,13 +75,15 @@ final class RetryScheduleTest {
     void brokenProcessesShareAFixedRateAndRecoverQuicklyTogether() {
         IntStream.range(0, 300).forEach(i -> set("p" + i, Stage.FAILED, 1));
         Set<String> tried = new HashSet<>();
+        int retries = 0;
         while (second <= 300) {
             List<String> retried = round(any -> false);
-            assertTrue(retried.size() <= RetrySchedule.ROUND_MIN);
+            retries += retried.size();
+            assertTrue(retries <= RetrySchedule.ROUND_MIN * (second + RetrySchedule.MERGED_ROUNDS));
             tried.addAll(retried);
         }
         assertEquals(300, tried.size(), "none starves");
-        IntStream.range(0, 45).forEach(i -> round(any -> true));
+        IntStream.range(0, 50).forEach(i -> round(any -> true));
         assertEquals(Map.of(), troubled);
     }
 }
