@@ -37,9 +37,12 @@ final class ReleasedApiNode implements AutoCloseable {
         return TestProgram.java(System.getProperty("java.class.path"), MAIN);
     }
 
-    /** A build that is one runnable jar. */
-    static List<String> jar(Path jar) {
-        return TestProgram.java(jar.toAbsolutePath().toString(), MAIN);
+    static List<String> released(String release) {
+        return program(ReleasedDataFixture.of(release).classPath());
+    }
+
+    static List<String> program(String classPath) {
+        return TestProgram.java(classPath, MAIN);
     }
 
     /** Returns when the node serves. */

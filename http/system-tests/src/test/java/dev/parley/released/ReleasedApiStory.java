@@ -1,7 +1,7 @@
 package dev.parley.released;
 
+import dev.parley.released.Corrections.Line;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,27 +47,25 @@ record ReleasedApiStory(Path file, List<Paragraph> paragraphs) {
     }
 
     static ReleasedApiStory read(Path file) {
-        try {
-            List<Paragraph> paragraphs = new ArrayList<>();
-            List<String> lines = Files.readAllLines(file);
-            int from = 0;
-            for (int at = 0; at <= lines.size(); at++) {
-                if (at == lines.size() || lines.get(at).isEmpty()) {
-                    if (at > from) {
-                        paragraphs.add(new Paragraph(from + 1, List.copyOf(lines.subList(from, at))));
-                    }
-                    from = at + 1;
+        List<Paragraph> paragraphs = new ArrayList<>();
+        List<Line> lines = Recordings.CORRECTIONS.apply(file);
+        int from = 0;
+        for (int at = 0; at <= lines.size(); at++) {
+            if (at == lines.size() || lines.get(at).text().isEmpty()) {
+                if (at > from) {
+                    paragraphs.add(new Paragraph(
+                            lines.get(from).number(),
+                            lines.subList(from, at).stream().map(Line::text).toList()));
                 }
+                from = at + 1;
             }
-            return new ReleasedApiStory(file, paragraphs);
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
         }
+        return new ReleasedApiStory(file, paragraphs);
     }
 
     /** Where a paragraph stands, and what it does. */
     String nameOf(Paragraph paragraph) {
-        return file.getFileName() + ":" + paragraph.line() + " " + paragraph.title();
+        return Corrections.nameOf(file) + ":" + paragraph.line() + " " + paragraph.title();
     }
 
     void write(Function<Paragraph, Paragraph> change) throws IOException {

@@ -34,17 +34,15 @@ final class ReleasedApiTest {
     private static final Path REFERENCE = Path.of("../..", "docs", "reference");
 
     /** Each folder is replayed on a node of its own, because its last story drains the node. */
-    private static final List<Path> FOLDERS =
-            List.of(STORIES, STORIES.resolve("7c754ca1"), STORIES.resolve("cdb01ceb"), STORIES.resolve("d2b292a0"));
+    private static final List<Path> FOLDERS = Stream.concat(
+                    Stream.of(STORIES), Recordings.RELEASES.stream().skip(1).map(STORIES::resolve))
+            .toList();
 
     /** An operation in the OpenAPI description. */
     private static final Pattern OPERATION = Pattern.compile("(?m)^  ([A-Z]+ /\\S*):$");
 
     /** How the reference names a request: as code in a written page, or as a heading of the generated page. */
     private static final Pattern REQUEST = Pattern.compile("(?:`|### )((?:GET|PUT|POST|DELETE|PATCH) /[^`\\s?]*)");
-
-    /** A runnable jar, whose answers replace those in the stories of the newest folder before they are replayed. */
-    private static final String RECORD = System.getProperty("released.api.record", "");
 
     private static final List<String> DIFFERENCES = new ArrayList<>();
     private static final Set<String> ANSWERED = new TreeSet<>();
@@ -53,8 +51,9 @@ final class ReleasedApiTest {
     @BeforeAll
     static void replay(@TempDir Path directory) throws IOException {
         for (Path folder : FOLDERS) {
-            if (!RECORD.isEmpty() && folder.equals(FOLDERS.getLast())) {
-                List<String> released = ReleasedApiNode.jar(Path.of(RECORD));
+            if (Recordings.releaseToRecord().filter(folder::endsWith).isPresent()) {
+                List<String> released =
+                        ReleasedApiNode.released(folder.getFileName().toString());
                 record(answers(released, folder, directory), answers(released, folder, directory));
             }
             answers(ReleasedApiNode.today(), folder, directory).forEach(ReleasedApiTest::compare);
@@ -70,7 +69,7 @@ final class ReleasedApiTest {
     @Test
     void everyReleasedOperationIsInAStory() throws IOException {
         Set<String> released = OPERATION
-                .matcher(ReleasedDataFixture.of("d2b292a0").resource("openapi/operations.yaml"))
+                .matcher(ReleasedDataFixture.of(Recordings.RELEASES.getLast()).resource("openapi/operations.yaml"))
                 .results()
                 .map(operation -> operation.group(1))
                 .collect(Collectors.toSet());

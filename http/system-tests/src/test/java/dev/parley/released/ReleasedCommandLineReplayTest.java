@@ -4,9 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.parley.fixture.TestProgram;
 import dev.parley.http.TestPorts;
-import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -22,10 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Gives the commands in session.txt to this build and compares the answers with those of the released one. After a release
- * {@code -Dreleased.cli.record=parley.jar}, with the whole path of the jar, records that one.
- */
+/** Gives the commands in session.txt to this build and compares the answers with those of the releases up to d2b292a0. */
 @Tag("extended")
 class ReleasedCommandLineReplayTest {
     private static final Path SESSION = Path.of("src/test/resources/released/command-line/session.txt");
@@ -36,10 +31,6 @@ class ReleasedCommandLineReplayTest {
 
     @Test
     void everyCommandAnswersAsItDid() throws IOException {
-        String released = System.getProperty("released.cli.record", "");
-        if (!released.isEmpty()) {
-            record(released);
-        }
         var session = new ReleasedCommandLineSession(SESSION);
         List<String> commands = session.commands();
         List<JsonNode> recorded = session.recorded();
@@ -49,19 +40,6 @@ class ReleasedCommandLineReplayTest {
             ReleasedApiMarks.compare(commands.get(at), recorded.get(at), played.get(at), differences);
         }
         assertEquals("", String.join("\n", differences));
-    }
-
-    /** Keeps what two nodes have in common, and of the former recording the marks that still hold. */
-    private void record(String released) throws IOException {
-        var session = new ReleasedCommandLineSession(SESSION);
-        List<JsonNode> former = session.recorded();
-        List<JsonNode> first = play(session, released);
-        List<JsonNode> second = play(session, released);
-        List<JsonNode> common = new ArrayList<>();
-        for (int at = 0; at < first.size(); at++) {
-            common.add(ReleasedApiMarks.keep(former.get(at), ReleasedApiMarks.inCommon(first.get(at), second.get(at))));
-        }
-        session.write(SESSION, common);
     }
 
     private List<JsonNode> play(ReleasedCommandLineSession session, String program) throws IOException {
@@ -79,7 +57,7 @@ class ReleasedCommandLineReplayTest {
                         Map.of(),
                         List.of("dev", "--port=" + port, "--data=node", "--prometheus.url=" + services.url()));
                 var shell = ReleasedCommandLineProcess.start(
-                        TestProgram.TEST_CLASSES + File.pathSeparator + program,
+                        program,
                         ReleasedCommandLineShell.class.getName(),
                         home,
                         Map.of("PARLEY_ENDPOINT", url, "XDG_STATE_HOME", state.toString()),

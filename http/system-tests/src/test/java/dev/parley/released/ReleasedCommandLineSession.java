@@ -12,10 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /**
  * A file of commands, each with what the released build answered.
@@ -34,12 +32,11 @@ import java.util.regex.Pattern;
  */
 final class ReleasedCommandLineSession {
     private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
-    private static final Pattern WORD = Pattern.compile("(?:'[^']*'|[^\\s'])+");
 
     private final List<String> lines;
 
-    ReleasedCommandLineSession(Path file) throws IOException {
-        lines = Files.readAllLines(file);
+    ReleasedCommandLineSession(Path file) {
+        lines = Recordings.corrected(file);
     }
 
     List<String> commands() {
@@ -86,20 +83,13 @@ final class ReleasedCommandLineSession {
         List<JsonNode> played = new ArrayList<>();
         for (String line : commands()) {
             String command = line.substring(2);
-            for (Map.Entry<String, String> name : known.entrySet()) {
-                command = command.replace("{" + name.getKey() + "}", name.getValue());
-            }
-            String[] parts = (command + " <<< ").split(" <<< ", 3);
-            List<String> words = WORD.matcher(parts[0])
-                    .results()
-                    .map(word -> word.group().replace("'", ""))
-                    .toList();
             Files.deleteIfExists(login);
-            if (words.getFirst().startsWith("@")) {
-                Files.copy(home.resolve(words.getFirst().substring(1) + ".access"), login);
-                words = words.subList(1, words.size());
+            if (command.startsWith("@")) {
+                String[] userAndCommand = command.substring(1).split(" ", 2);
+                Files.copy(home.resolve(userAndCommand[0] + ".access"), login);
+                command = userAndCommand[1];
             }
-            ReleasedCommandLineShell.Answer answer = shell.execute(words, parts[1]);
+            ReleasedCommandLineShell.Answer answer = shell.execute(command, known);
             known.put("last", answer.out().strip());
             ObjectNode shown = answer(answer.exitCode());
             if (line.startsWith("%")) {
@@ -140,25 +130,5 @@ final class ReleasedCommandLineSession {
         } catch (JsonProcessingException plain) {
             return TextNode.valueOf(text);
         }
-    }
-
-    /** Writes the file with other answers. */
-    void write(Path file, List<JsonNode> answers) throws IOException {
-        List<String> written = new ArrayList<>();
-        Iterator<JsonNode> next = answers.iterator();
-        for (String line : lines) {
-            if (isCommand(line)) {
-                JsonNode answer = next.next();
-                written.add(line);
-                written.add("exit " + answer.get("exit"));
-                for (String stream : List.of("out", "err")) {
-                    answer.get(stream)
-                            .forEach(each -> written.add(stream + " " + (each.isTextual() ? each.asText() : each)));
-                }
-            } else if (line.isBlank() || line.startsWith("#")) {
-                written.add(line);
-            }
-        }
-        Files.write(file, written);
     }
 }

@@ -1,6 +1,9 @@
 package dev.parley.released;
 
-import dev.parley.http.cli.Main;
+import dev.parley.http.cli.CommandTree;
+import dev.parley.http.cli.shared.terminal.StandardOutput;
+import dev.parley.http.cli.shared.terminal.StreamKind;
+import dev.parley.http.cli.shared.terminal.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -11,12 +14,16 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 import picocli.CommandLine;
 
 /** Executes one command after the other in one process, which is much quicker than a process for each. */
 final class ReleasedCommandLineShell {
     /** What a command answered. */
     record Answer(int exitCode, String out, String err) {}
+
+    private static final Pattern WORD = Pattern.compile("(?:'[^']*'|[^\\s'])+");
 
     private final DataOutputStream requests;
     private final DataInputStream answers;
@@ -27,7 +34,22 @@ final class ReleasedCommandLineShell {
         answers = new DataInputStream(process.getInputStream());
     }
 
-    Answer execute(List<String> arguments, String input) throws IOException {
+    /** @param line words that single quotes may group, with variables in braces, and any standard input after {@code <<<} */
+    Answer execute(String line, Map<String, String> variables) throws IOException {
+        String command = line;
+        for (Map.Entry<String, String> variable : variables.entrySet()) {
+            command = command.replace("{" + variable.getKey() + "}", variable.getValue());
+        }
+        String[] parts = (command + " <<< ").split(" <<< ", 3);
+        return execute(
+                WORD.matcher(parts[0])
+                        .results()
+                        .map(word -> word.group().replace("'", ""))
+                        .toList(),
+                parts[1]);
+    }
+
+    private Answer execute(List<String> arguments, String input) throws IOException {
         requests.writeInt(arguments.size());
         for (String argument : arguments) {
             requests.writeUTF(argument);
@@ -58,7 +80,9 @@ final class ReleasedCommandLineShell {
             var err = new ByteArrayOutputStream();
             System.setOut(new PrintStream(out, true));
             System.setErr(new PrintStream(err, true));
-            CommandLine line = Main.commandLine();
+            var pipe = new StandardOutput(System.out, StreamKind.OTHER);
+            var terminal = Terminal.of(System.in, StreamKind.OTHER, pipe, System.err, System.getenv());
+            CommandLine line = CommandTree.of(terminal, arguments).line();
             answers.writeInt(line.execute(arguments.toArray(String[]::new)));
             line.getOut().flush();
             line.getErr().flush();

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.parley.fixture.TestProgram;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -14,36 +13,34 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Compares the command line of this build with recordings of the released one. After a release
- * {@code -Dreleased.cli.record=parley.jar}, with the whole path of the jar, records that one.
- */
+/** Compares the commands and flags of this build with those of the releases. */
 class ReleasedCommandLineTest {
-    private static final Path COMMANDS = Path.of("src/test/resources/released/command-line/commands.txt");
+    private static final String COMMANDS = "commands.txt";
 
     @BeforeAll
     static void record() throws IOException, InterruptedException {
-        String program = System.getProperty("released.cli.record", "");
-        if (program.isEmpty()) {
+        if (Recordings.releaseToRecord().isEmpty()) {
             return;
         }
+        String program = ReleasedDataFixture.of(Recordings.releaseToRecord().orElseThrow())
+                .classPath();
         Process inventory = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-cp",
                         program + File.pathSeparator + TestProgram.TEST_CLASSES,
                         ReleasedCommandLineInventory.class.getName())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .redirectOutput(COMMANDS.toFile())
                 .start();
+        Recordings.addToList(COMMANDS, inventory.inputReader().lines().toList());
         assertEquals(0, inventory.waitFor());
     }
 
     @Test
-    void everyReleasedCommandAndFlagIsStillThere() throws IOException {
+    void everyReleasedCommandAndFlagIsStillThere() {
         assertEquals(
                 List.of(),
                 ReleasedCommandLineInventory.broken(
-                        Files.readAllLines(COMMANDS), ReleasedCommandLineInventory.ofThisBuild()));
+                        Recordings.list(COMMANDS), ReleasedCommandLineInventory.ofThisBuild()));
     }
 
     /** The one command that is none of picocli's. */

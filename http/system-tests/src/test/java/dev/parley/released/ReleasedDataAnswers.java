@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,9 +25,13 @@ final class ReleasedDataAnswers {
     }
 
     static ReleasedDataAnswers in(Path file) {
+        return of(Recordings.corrected(file));
+    }
+
+    static ReleasedDataAnswers of(List<String> lines) {
         try {
             List<JsonNode> exchanges = new ArrayList<>();
-            for (String line : Files.readAllLines(file)) {
+            for (String line : lines) {
                 exchanges.add(ReleasedDataClient.JSON.readTree(line));
             }
             return new ReleasedDataAnswers(exchanges);

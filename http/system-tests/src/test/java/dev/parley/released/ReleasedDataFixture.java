@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Named;
 /** The files that a released build wrote; README.md beside them says what each is. */
 record ReleasedDataFixture(Path folder) {
     static Stream<Named<ReleasedDataFixture>> all() {
-        return Stream.of("e7c9db6", "7c754ca1", "cdb01ceb", "d2b292a0").map(release -> Named.of(release, of(release)));
+        return Recordings.RELEASES.stream().map(release -> Named.of(release, of(release)));
     }
 
     static ReleasedDataFixture of(String release) {
@@ -36,20 +36,29 @@ record ReleasedDataFixture(Path folder) {
     }
 
     /**
-     * The released build itself: its own classes with the libraries that today's build is tested with. A library that breaks
-     * the old classes shows as a node of the release that does not start.
+     * The released build itself: its own classes and ZooKeeper, with today's other libraries. A library that breaks the old classes shows as
+     * a node of the release that does not start. {@code -Dreleased.jar.RELEASE=/path/to/parley.jar} runs the whole released jar instead.
      */
     String classPath() {
+        String wholeJar = System.getProperty("released.jar." + folder.getFileName());
+        if (wholeJar != null) {
+            return wholeJar;
+        }
+        // The releases before d8884408 have no copy of their own, and used the same minor version.
+        Path zooKeeper = Files.exists(folder.resolve("zookeeper.jar")) ? folder : folder.resolveSibling("d8884408");
         return Stream.concat(
-                        Stream.of(folder.resolve("classes.jar").toString()),
+                        Stream.of(folder.resolve("classes.jar"), zooKeeper.resolve("zookeeper.jar"))
+                                .map(Path::toString),
                         Arrays.stream(TestProgram.CURRENT.classPath().split(File.pathSeparator))
-                                .filter(entry -> !isOfParley(Path.of(entry))))
+                                .filter(entry -> !isRecorded(Path.of(entry))))
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
-    private static boolean isOfParley(Path entry) {
+    private static boolean isRecorded(Path entry) {
         try (var jar = new ZipFile(entry.toFile())) {
-            return jar.stream().anyMatch(file -> file.getName().startsWith("dev/parley/"));
+            return jar.stream()
+                    .map(ZipEntry::getName)
+                    .anyMatch(name -> name.startsWith("dev/parley/") || name.startsWith("org/apache/zookeeper/"));
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
@@ -117,5 +126,10 @@ record ReleasedDataFixture(Path folder) {
     /** What it answered when the backup was restored into a new cluster. */
     ReleasedDataAnswers restoredAnswers() {
         return ReleasedDataAnswers.in(folder.resolve("restored.jsonl"));
+    }
+
+    /** The same without corrections, which a node of the release itself does not have. */
+    ReleasedDataAnswers uncorrectedRestoredAnswers() throws IOException {
+        return ReleasedDataAnswers.of(Files.readAllLines(folder.resolve("restored.jsonl")));
     }
 }

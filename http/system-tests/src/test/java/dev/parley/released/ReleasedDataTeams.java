@@ -36,7 +36,12 @@ final class ReleasedDataTeams {
     static void assertReviewCompletes(ReleasedDataClient node) {
         JsonNode open =
                 node.send("GET", "/v1/config-reviews?state=open", as("ann")).json();
-        String approve = "/v1/config-reviews/" + open.at("/items/0/id").asText() + ":approve";
+        JsonNode review = open.path("items")
+                .valueStream()
+                .filter(item -> item.path("author").asText().equals("dave"))
+                .findFirst()
+                .orElseThrow();
+        String approve = "/v1/config-reviews/" + review.path("id").asText() + ":approve";
         assertEquals(403, node.send("POST", approve, as("dave")).status(), "the author");
         assertEquals(403, node.send("POST", approve, as("ann")).status(), "a user without the role");
         var approved = node.send("POST", approve, as("max"));

@@ -56,13 +56,13 @@ final class ReleasedDataUpgradeTest {
         released = release.classPath();
     }
 
-    /** The gate upgrades from the newest release, and from one that has a lower format level and compares no histories. */
+    /** The gate upgrades from the newest release, and from the one whose roll-outs follow former rules. */
     static Stream<Named<ReleasedDataFixture>> releases() {
         List<Named<ReleasedDataFixture>> all = ReleasedDataFixture.all().toList();
         return all.stream()
                 .filter(release -> Tier.isExhaustive()
                         || release.equals(all.getLast())
-                        || release.getName().equals("cdb01ceb"));
+                        || release.getName().equals("d2b292a0"));
     }
 
     @AfterEach
@@ -128,7 +128,7 @@ final class ReleasedDataUpgradeTest {
     }
 
     /** Stops one node, starts another build on its directory, and finds everything there through it. */
-    private void replace(int node, String build, ReleasedDataLoad load) {
+    private void replace(int node, String build, ReleasedDataLoad load) throws IOException {
         running[node].stop();
         start(node, build);
         running[node].ready();
@@ -136,7 +136,9 @@ final class ReleasedDataUpgradeTest {
         replacements++;
         String where = "replacement " + replacements + ", node " + node
                 + (build.equals(released) ? " of the released build" : " of today's build");
-        answers.assertSame(client(node), where);
+        ReleasedDataAnswers expected =
+                build.equals(released) ? release.uncorrectedRestoredAnswers().lasting() : answers;
+        expected.assertSame(client(node), where);
         answers.awaitProcess(client(node));
         if (release.hasUsersAndRollouts()) {
             ReleasedDataRollout.assertUnderWay(client(node), ROLLED_OUT, "50");
@@ -171,8 +173,8 @@ final class ReleasedDataUpgradeTest {
         if (release.hasTrialsAndReviews()) {
             ReleasedDataTeams.assertReviewCompletes(client(3));
         }
-        // The outcome does not depend on the release, so one release is enough.
-        if (release.folder().endsWith("cdb01ceb")) {
+        // One release that compares histories and one that does not are enough.
+        if (release.folder().endsWith("cdb01ceb") || release.folder().endsWith(Recordings.RELEASES.getLast())) {
             aVoterFromBeforeTheUpgradeCannotSplitTheCluster(today);
         }
     }

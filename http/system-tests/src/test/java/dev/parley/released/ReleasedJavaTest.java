@@ -16,36 +16,29 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/**
- * Programs that were compiled against the released Java client or extension interfaces must keep working. After a release,
- * {@code -Dreleased.java.record=/path/to/parley-client.jar,/path/to/parley.jar} records its signatures.
- */
+/** Programs that were compiled against the released Java client or extension interfaces must keep working. */
 final class ReleasedJavaTest {
-    private static final Path SIGNATURES = Path.of("src/test/resources/released/java-signatures.txt");
+    private static final String SIGNATURES = "java-signatures.txt";
 
     @BeforeAll
     static void record() throws IOException, ClassNotFoundException {
-        String jars = System.getProperty("released.java.record", "");
-        if (jars.isEmpty()) {
+        if (Recordings.releaseToRecord().isEmpty()) {
             return;
         }
-        Path client = Path.of(jars.substring(0, jars.indexOf(',')));
-        Path node = Path.of(jars.substring(jars.indexOf(',') + 1));
+        Path client = Recordings.cloneToRecord().resolve("http/client/target/classes");
+        Path node = Recordings.cloneToRecord().resolve("http/target/parley.jar");
         URL[] classPath = {client.toUri().toURL(), node.toUri().toURL()};
         try (var loader = new URLClassLoader(classPath, ClassLoader.getPlatformClassLoader());
-                var jar = new ZipFile(client.toFile())) {
-            Stream<String> ofClient = jar.stream()
-                    .map(ZipEntry::getName)
-                    .filter(name -> name.matches("dev/parley/client/\\w+\\.class"))
-                    .map(name -> name.replace(".class", "").replace('/', '.'));
+                Stream<Path> files = Files.list(client.resolve("dev/parley/client"))) {
+            Stream<String> ofClient = files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.matches("\\w+\\.class"))
+                    .map(name -> "dev.parley.client." + name.replace(".class", ""));
             Stream<String> extensions = Stream.of(ConfigValidator.class, EventListener.class, ProcessFactory.class)
                     .map(Class::getName);
-            Files.write(
+            Recordings.addToList(
                     SIGNATURES,
                     ReleasedJavaSignatures.of(
                             Stream.concat(ofClient, extensions).toList(), loader));
@@ -53,8 +46,8 @@ final class ReleasedJavaTest {
     }
 
     @Test
-    void everyReleasedSignatureIsStillThere() throws IOException, ClassNotFoundException {
-        List<String> released = Files.readAllLines(SIGNATURES);
+    void everyReleasedSignatureIsStillThere() throws ClassNotFoundException {
+        List<String> released = Recordings.list(SIGNATURES);
         Set<String> types = released.stream()
                 .map(line -> line.substring(0, line.indexOf(':')))
                 .collect(Collectors.toSet());
