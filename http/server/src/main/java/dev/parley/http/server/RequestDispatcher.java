@@ -25,7 +25,6 @@ import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.Request;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.http.message.WebSocketHandshake;
-import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.DamagedTables;
@@ -314,13 +313,11 @@ final class RequestDispatcher {
             }
         }
 
-        /** Whether the handler withholds names or old secrets from some callers, which it has not done for {@link Caller#ANYBODY}. */
+        /** Whether the handler leaves out what the caller may not read, which it has not done for {@link Caller#ANYBODY}. */
         private boolean isFilteredByHandler() {
             RouteMatch found = match.orElseThrow();
             return found.route().rights().needs().of(request, found.subject()).stream()
-                    .anyMatch(need -> need instanceof Need.Somewhere
-                            || (need.kind() == AccessKind.CONFIG
-                                    && found.route().events()));
+                    .anyMatch(Need.Somewhere.class::isInstance);
         }
 
         private Answer unlessKnown(Answer answer) {

@@ -12,9 +12,11 @@ import dev.parley.store.replica.SingleNode;
 import dev.parley.store.view.Access.Mode;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,9 +25,11 @@ final class EnforcementBeginsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final AtomicBoolean overtakesNextWrite = new AtomicBoolean();
+    private final AtomicBoolean overtakesNextRead = new AtomicBoolean();
     private SingleNode node;
     private TestServer server;
     private String ann = "";
+    private String orders = "";
 
     @BeforeEach
     void start() {
@@ -34,6 +38,7 @@ final class EnforcementBeginsTest {
         server = TestServer.start(overtaking(node.replica()), System::nanoTime);
         EnforcedServer enforced = new EnforcedServer(server);
         ann = enforced.root();
+        orders = enforced.user("orders", "read config orders/*");
         enforced.done("PUT /v1/access {\"mode\":\"off\"}");
         await().atMost(PATIENCE).until(() -> server.get("/v1/status").status() == 200);
     }
@@ -46,6 +51,11 @@ final class EnforcementBeginsTest {
                     if (method.getName().equals("submit") && overtakesNextWrite.getAndSet(false)) {
                         replica.submit(enforce, PATIENCE);
                     }
+                    if (method.getName().equals("read") && overtakesNextRead.getAndSet(false)) {
+                        replica.submit(enforce, PATIENCE);
+                        await().atMost(PATIENCE)
+                                .until(() -> server.get("/v1/status").status() == 401);
+                    }
                     return method.invoke(replica, arguments);
                 });
     }
@@ -54,6 +64,16 @@ final class EnforcementBeginsTest {
     void close() {
         server.close();
         node.close();
+    }
+
+    @Test
+    void aListingThatWasNotFilteredForItsUserMustBeRequestedAgain() {
+        overtakesNextRead.set(true);
+        HttpReply overtaken = server.get("/v1/config?readable=true", orders);
+        assertEquals(503, overtaken.status(), overtaken::body);
+        assertEquals(
+                Optional.of("true"),
+                server.get("/v1/config?readable=true", orders).header("Parley-Filtered"));
     }
 
     @ParameterizedTest

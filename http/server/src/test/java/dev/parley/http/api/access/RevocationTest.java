@@ -19,7 +19,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests that are open or waiting when their user loses access. Bodies are written with single quotes in place of double quotes. */
@@ -86,20 +85,6 @@ final class RevocationTest {
             enforced.role("reader", "read config *");
             assertThrows(IOException.class, stream::readAllBytes);
         }
-    }
-
-    @ParameterizedTest
-    @CsvSource({"read config orders/*, ''", "read config other/*, &readable=true"})
-    void anUnfilteredPollFromBeforeEnforcementMustBeRepeated(String permission, String parameter) {
-        String reader = enforced.user("reader", permission);
-        done("PUT /v1/config/orders/prod/password 'plain'");
-        done("PUT /v1/access {'mode':'off'}");
-        var poll = poll(CONFIG_WATCH + parameter, reader);
-
-        done("PUT /v1/access {'mode':'enforce'}");
-        sealPassword();
-
-        assertEquals(503, poll.join().status(), poll.join()::body);
     }
 
     @ParameterizedTest
