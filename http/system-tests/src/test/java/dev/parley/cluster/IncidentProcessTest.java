@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.fixture.ParleyProcess;
+import dev.parley.fixture.TestCluster;
 import dev.parley.http.TestPorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,8 +36,8 @@ final class IncidentProcessTest {
     @Test
     void aLeadRepairsABadReleaseABadRolloutAndADeletedService() throws IOException {
         try (var cluster =
-                ParleyProcess.start(directory, "cluster", "--nodes", "3", "--port", Integer.toString(port))) {
-            cluster.awaitLine("ready"::equals);
+                TestCluster.atPort(port, directory.resolve("data/cluster")).withSealingKey()) {
+            cluster.startFounders(NODES);
             setUpTeam();
             try (var instance =
                     start("ann", "run orders --profile prod --client o1 -- sh -c 'echo $DB_POOL; exec sleep 600'")) {

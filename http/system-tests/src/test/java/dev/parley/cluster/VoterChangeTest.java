@@ -7,32 +7,23 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.fixture.KvClient;
 import dev.parley.fixture.ParleyProcess;
-import dev.parley.http.TestPorts;
-import dev.parley.http.cli.fixture.BusyMachine;
+import dev.parley.fixture.TestCluster;
 import dev.parley.http.cli.shared.client.Endpoint;
-import dev.parley.http.node.ClusterLookup;
-import dev.parley.http.node.Node;
-import dev.parley.http.node.config.ConfigSources;
-import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.Ports;
-import dev.parley.http.node.config.ZooKeeperPeer;
-import dev.parley.http.node.runtime.NodeEnvironment;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,30 +37,33 @@ final class VoterChangeTest {
     @TempDir
     Path directory;
 
-    private final int port = TestPorts.free(NODES);
-    private final Map<Integer, Node> nodes = new ConcurrentHashMap<>();
+    private TestCluster cluster;
     private final KvClient client = new KvClient();
-    private final Map<String, String> commonFlags = new HashMap<>();
     private final List<String> acknowledged = new CopyOnWriteArrayList<>();
     private final List<String> staleReads = new CopyOnWriteArrayList<>();
     private final AtomicBoolean writing = new AtomicBoolean(true);
     private final Thread writer = Thread.ofPlatform().daemon().unstarted(this::write);
 
+    @BeforeEach
+    void prepare() {
+        cluster = TestCluster.withRoomFor(NODES, directory);
+    }
+
     @AfterEach
     void close() {
         writing.set(false);
-        nodes.values().forEach(Node::close);
+        cluster.stopAll();
         client.close();
     }
 
     @Test
     void aClusterGrowsFromOneVoterToFiveAndShrinksToAnother() throws InterruptedException {
-        start(1, Map.of());
-        awaitReady(1);
+        cluster.start(1, Map.of());
+        cluster.awaitReady(1);
         writer.start();
         assertRefused(1, "n1:demote", "the last voter cannot be demoted");
         IntStream.rangeClosed(2, 5).forEach(node -> join(node, 1));
-        IntStream.rangeClosed(2, 5).forEach(this::awaitReady);
+        IntStream.rangeClosed(2, 5).forEach(cluster::awaitReady);
 
         change(3, "n2:promote");
         change(3, "n3:promote");
@@ -88,13 +82,12 @@ final class VoterChangeTest {
         stopWriter();
 
         // Neither the founder, whose configuration says that it is alone, nor a former voter may serve without n3.
-        nodes.values().forEach(Node::close);
-        nodes.clear();
-        start(1, Map.of());
+        cluster.stopAll();
+        cluster.start(1, Map.of());
         join(4, 3);
-        assertFalse(nodes.get(1).awaitReady(Duration.ofSeconds(2)));
+        assertFalse(cluster.node(1).awaitReady(Duration.ofSeconds(2)));
         join(3, 2);
-        List.of(1, 3, 4).forEach(this::awaitReady);
+        List.of(1, 3, 4).forEach(cluster::awaitReady);
         awaitVoters(1, "n3");
         assertNothingLost(1);
     }
@@ -102,14 +95,14 @@ final class VoterChangeTest {
     @Test
     void aLostVoterIsReplacedByANodeWithAnotherAddress() throws InterruptedException, IOException {
         IntStream.rangeClosed(1, 3).forEach(this::found);
-        IntStream.rangeClosed(1, 3).forEach(this::awaitReady);
+        IntStream.rangeClosed(1, 3).forEach(cluster::awaitReady);
         join(4, 1);
         join(5, 1);
-        awaitReady(4);
-        awaitReady(5);
+        cluster.awaitReady(4);
+        cluster.awaitReady(5);
         writer.start();
 
-        nodes.remove(3).close();
+        cluster.stop(3);
         awaitMissing(1, "n3");
         assertRefused(1, "n2:demote", "not a majority; down: n3");
         assertRefused(1, "n3:replace?by=n2", "n2 is already a voter");
@@ -118,20 +111,22 @@ final class VoterChangeTest {
 
         // The replaced machine returns with the founding list, and must not count for a majority.
         found(3);
-        awaitReady(3);
+        cluster.awaitReady(3);
         awaitVoters(3, "n1", "n2", "n4");
 
-        nodes.remove(1).close();
+        cluster.stop(1);
         awaitMissing(2, "n1");
         ParleyProcess.await(
                 "the removal",
-                () -> client.send(httpPort(2), "DELETE", "/v1/members/n1", "").status() == 204);
+                () -> client.send(cluster.port(2), "DELETE", "/v1/members/n1", "")
+                                .status()
+                        == 204);
         awaitVoters(5, "n2", "n4");
         change(5, "n3:promote");
         awaitVoters(5, "n2", "n3", "n4");
 
         // A founder loses its disk, and returns without the list that has its ports.
-        nodes.remove(2).close();
+        cluster.stop(2);
         awaitMissing(5, "n2");
         Files.move(directory.resolve("n2"), directory.resolve("lost"));
         join(2, 4);
@@ -142,16 +137,16 @@ final class VoterChangeTest {
 
     @Test
     void aClusterKeepsTheConfiguredNumberOfVoters() throws InterruptedException {
-        commonFlags.put("cluster.voters", "3");
-        commonFlags.put("cluster.replace-after", "2s");
-        start(1, Map.of());
-        awaitReady(1);
+        cluster.set("cluster.voters", "3");
+        cluster.set("cluster.replace-after", "2s");
+        cluster.start(1, Map.of());
+        cluster.awaitReady(1);
         writer.start();
         join(2, 1);
         join(3, 1);
         awaitVoters(1, "n1", "n2", "n3");
 
-        nodes.remove(1).close();
+        cluster.stop(1);
         join(4, 2);
         awaitVoters(4, "n2", "n3", "n4");
         ParleyProcess.await("the removal of n1", () -> {
@@ -167,14 +162,14 @@ final class VoterChangeTest {
 
     private void write() {
         for (int number = 0; writing.get(); number++) {
-            List<Integer> running = List.copyOf(nodes.keySet());
+            List<Integer> running = cluster.running();
             String key = "k" + number;
-            if (client.put(httpPort(running.get(number % running.size())), key, "x")
+            if (client.put(cluster.port(running.get(number % running.size())), key, "x")
                             .status()
                     == 201) {
                 acknowledged.add(key);
                 int reader = running.get((number + 1) % running.size());
-                if (client.get(httpPort(reader), "/v1/kv/" + key).status() == 404) {
+                if (client.get(cluster.port(reader), "/v1/kv/" + key).status() == 404) {
                     staleReads.add(key + " at n" + reader);
                 }
             }
@@ -198,7 +193,7 @@ final class VoterChangeTest {
     private void assertNothingLost(int node) {
         for (String key : acknowledged) {
             ParleyProcess.await("a read of " + key, () -> {
-                int status = client.get(httpPort(node), "/v1/kv/" + key).status();
+                int status = client.get(cluster.port(node), "/v1/kv/" + key).status();
                 assertTrue(status != 404, key + " is lost");
                 return status == 200;
             });
@@ -229,7 +224,7 @@ final class VoterChangeTest {
 
     private KvClient.Answer post(int through, String action) {
         return client.send(
-                httpPort(through),
+                cluster.port(through),
                 "POST",
                 "/v1/members/" + action + (action.contains("?") ? "&" : "?") + "timeout=15s",
                 "");
@@ -258,53 +253,22 @@ final class VoterChangeTest {
     }
 
     private JsonNode json(int node, String path) {
-        KvClient.Answer answer = client.get(httpPort(node), path);
+        KvClient.Answer answer = client.get(cluster.port(node), path);
         return Endpoint.readJson((answer.status() == 200 ? answer.body() : "{}").getBytes(StandardCharsets.UTF_8));
     }
 
     // -- nodes ------------------------------------------------------------------------------------------------------
 
-    /** Starts one of the three founders. */
+    /** Starts one of the three founders. Two of their ports are swapped, so that they differ from those that a joined node derives. */
     private void found(int node) {
-        String peers = IntStream.rangeClosed(1, 3).mapToObj(this::peer).collect(Collectors.joining(","));
-        start(node, Map.of("zookeeper.embedded.server-id", Integer.toString(node), "zookeeper.embedded.peers", peers));
+        List<Ports> founders = IntStream.rangeClosed(1, 3)
+                .mapToObj(founder -> Ports.derivedFrom(cluster.port(founder)))
+                .map(usual -> new Ports(usual.client(), usual.election(), usual.quorum()))
+                .toList();
+        cluster.start(node, cluster.founding(node, founders));
     }
 
-    private String peer(int node) {
-        Ports ports = Ports.derivedFrom(httpPort(node));
-        // Two ports are swapped, so that they differ from those that a joined node derives.
-        return new ZooKeeperPeer(node, "127.0.0.1", ports.election(), ports.quorum(), ports.client(), httpPort(node))
-                .toString();
-    }
-
-    /** Does what {@code --join} does. */
     private void join(int node, int through) {
-        ClusterLookup.Answer cluster =
-                ClusterLookup.ask("http://127.0.0.1:" + httpPort(through), config(node, Map.of()));
-        start(node, Map.of("zookeeper.connect", cluster.connect(), "cluster.may-begin", "false"));
-    }
-
-    private void start(int node, Map<String, String> flags) {
-        nodes.put(node, Node.open(config(node, flags), "test", NodeEnvironment.real()));
-    }
-
-    private NodeConfig config(int node, Map<String, String> flags) {
-        var sources = new ConfigSources()
-                .environment(BusyMachine.ENVIRONMENT)
-                .flag("node.id", "n" + node)
-                .flag("cluster.secret", "the-secret-of-this-test")
-                .flag("data.directory", directory.resolve("n" + node).toString())
-                .flag("http.port", Integer.toString(httpPort(node)));
-        commonFlags.forEach(sources::flag);
-        flags.forEach(sources::flag);
-        return NodeConfig.from(sources);
-    }
-
-    private int httpPort(int node) {
-        return port + node - 1;
-    }
-
-    private void awaitReady(int node) {
-        assertTrue(nodes.get(node).awaitReady(ParleyProcess.PATIENCE), nodes.get(node)::waitsFor);
+        cluster.start(node, cluster.joining(node, through));
     }
 }

@@ -9,20 +9,12 @@ import dev.parley.coordination.zookeeper.server.EmbeddedConfig;
 import dev.parley.coordination.zookeeper.server.EmbeddedZooKeeper;
 import dev.parley.fixture.KvClient;
 import dev.parley.fixture.ParleyProcess;
-import dev.parley.http.TestPorts;
+import dev.parley.fixture.TestCluster;
 import dev.parley.http.cli.Main;
-import dev.parley.http.cli.fixture.BusyMachine;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.StandardOutput;
 import dev.parley.http.cli.shared.terminal.StreamKind;
 import dev.parley.http.cli.shared.terminal.Terminal;
-import dev.parley.http.node.ClusterLookup;
-import dev.parley.http.node.Node;
-import dev.parley.http.node.config.ConfigSources;
-import dev.parley.http.node.config.NodeConfig;
-import dev.parley.http.node.config.Ports;
-import dev.parley.http.node.config.ZooKeeperPeer;
-import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.RestartRequired;
 import dev.parley.http.node.runtime.StartFailure;
 import java.io.ByteArrayOutputStream;
@@ -38,11 +30,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,133 +45,136 @@ final class DisasterTest {
     @TempDir
     Path directory;
 
-    private final int port = TestPorts.free(4);
-    private final Map<Integer, Node> nodes = new HashMap<>();
+    private TestCluster cluster;
     private final KvClient client = new KvClient();
     private final List<String> acknowledged = new ArrayList<>();
     private Optional<EmbeddedZooKeeper> zooKeeper = Optional.empty();
 
+    @BeforeEach
+    void prepare() {
+        cluster = TestCluster.withRoomFor(4, directory).set("storage.flush-interval", "10m");
+    }
+
     @AfterEach
     void close() {
-        stopAll();
+        cluster.stopAll();
         zooKeeper.ifPresent(EmbeddedZooKeeper::close);
         client.close();
     }
 
     @Test
     void aSurvivorKeepsItsWritesAndRefusesTheOldVoters() throws Exception {
-        IntStream.rangeClosed(1, 3).forEach(node -> start(node, peers(node)));
-        IntStream.rangeClosed(1, 3).forEach(this::awaitReady);
-        start(4, joining(4, 1));
-        awaitReady(4);
+        cluster.startFounders(3);
+        cluster.start(4, cluster.joining(4, 1));
+        cluster.awaitReady(4);
         ParleyProcess.await(
                 "the replacement",
-                () -> client.send(httpPort(1), "POST", "/v1/members/n3:replace?by=n4", "")
+                () -> client.send(cluster.port(1), "POST", "/v1/members/n3:replace?by=n4", "")
                                 .status()
                         == 204);
         write(1);
-        Map<String, String> joined = joining(4, 1);
+        Map<String, String> joined = cluster.joining(4, 1);
         long revision = revision(1);
 
-        stop(1);
+        cluster.stop(1);
         assertTrue(recover(1).contains("the last revision is " + revision));
         assertRefused(1, peers(1), "is still running with different data");
         awaitWrite(2, "after-a-recovery-that-never-started");
-        assertTrue(assertThrows(StartFailure.class, () -> joining(1, 2))
+        assertTrue(assertThrows(StartFailure.class, () -> cluster.joining(1, 2))
                 .getMessage()
                 .contains("without --join"));
-        stopAll();
+        cluster.stopAll();
 
         // An old voter that starts first cannot be told yet, and offers the survivor its newer list of voters.
-        start(2, peers(2));
+        cluster.start(2, peers(2));
         ParleyProcess.await(
                 "a wait for ZooKeeper",
                 () -> status(2).path("waiting_for").asText().contains("no majority"));
-        start(1, peers(1));
-        awaitReady(1);
-        String reason = nodes.get(2).end().get(ParleyProcess.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        cluster.start(1, peers(1));
+        cluster.awaitReady(1);
+        String reason = cluster.node(2).end().get(ParleyProcess.PATIENCE.toSeconds(), TimeUnit.SECONDS);
         assertTrue(reason.contains("a log that the cluster replaced"), reason);
-        stop(2);
+        cluster.stop(2);
         assertRefused(4, joined, "replaced");
         assertNothingLost(1);
         assertEquals(
                 List.of("n1"), json(1, "/v1/members?all=true").path("members").findValuesAsText("id"));
 
-        Files.move(data(2), directory.resolve("lost"));
-        Files.move(data(3).resolve("tables"), directory.resolve("old-tables"));
-        start(2, peers(2));
-        start(3, peers(3));
+        Files.move(cluster.data(2), directory.resolve("lost"));
+        Files.move(cluster.data(3).resolve("tables"), directory.resolve("old-tables"));
+        cluster.start(2, peers(2));
+        cluster.start(3, peers(3));
         awaitThreeVoters(2);
-        stop(1);
+        cluster.stop(1);
         write(2);
         assertNothingLost(3);
     }
 
     @Test
     void writesThatOnlyOneVotersZooKeeperHoldsSurviveAMajorityThatForgotThem() throws IOException {
-        IntStream.rangeClosed(1, 3).forEach(node -> start(node, peers(node)));
-        IntStream.rangeClosed(1, 3).forEach(this::awaitReady);
+        cluster.startFounders(3);
         awaitChain(1);
         write(1);
         assertNothingLost(3);
-        stop(2);
+        cluster.stop(2);
         saveCopy(2);
-        start(2, peers(2));
-        awaitReady(2);
-        stop(3);
+        cluster.start(2, peers(2));
+        cluster.awaitReady(2);
+        cluster.stop(3);
         long common = revision(1);
         write(1);
-        stopAll();
+        cluster.stopAll();
         putCopyBack(2);
-        start(2, peers(2));
-        start(3, peers(3));
+        cluster.start(2, peers(2));
+        cluster.start(3, peers(3));
         awaitWrite(3, "forked");
 
-        start(1, peers(1));
+        cluster.start(1, peers(1));
         awaitConflict(1, 3);
-        assertEquals(503, client.get(httpPort(1), "/v1/kv/k0?consistency=stale").status());
+        assertEquals(
+                503, client.get(cluster.port(1), "/v1/kv/k0?consistency=stale").status());
         awaitWrite(3, "still-serving");
-        String advice = run(1, "doctor", "--endpoint", url(3));
+        String advice = run(1, "doctor", "--endpoint", cluster.url(3));
         assertTrue(advice.contains("n1 (not serving) alone has revisions " + (common + 1) + " to "), advice);
 
-        stopAll();
+        cluster.stopAll();
         assertEquals(acknowledged.subList(10, 20), keysIn(runAdvice(advice, "on n1: parley extract")));
         assertEquals(List.of("forked", "still-serving"), keysIn(runAdvice(advice, "on n3: parley extract")));
         runAdvice(advice, "on n1: parley recover");
-        start(1, peers(1));
+        cluster.start(1, peers(1));
         assertNothingLost(1);
     }
 
     @Test
     void aFounderFromBeforeTheGrowthStopsAndStaysStopped() throws IOException {
-        start(1, Map.of());
-        awaitReady(1);
+        cluster.start(1, Map.of());
+        cluster.awaitReady(1);
         awaitChain(1);
-        stop(1);
+        cluster.stop(1);
         saveCopy(1);
-        start(1, Map.of());
-        awaitReady(1);
-        start(2, joining(2, 1));
-        awaitReady(2);
+        cluster.start(1, Map.of());
+        cluster.awaitReady(1);
+        cluster.start(2, cluster.joining(2, 1));
+        cluster.awaitReady(2);
         ParleyProcess.await(
                 "the replacement",
-                () -> client.send(httpPort(2), "POST", "/v1/members/n1:replace?by=n2", "")
+                () -> client.send(cluster.port(2), "POST", "/v1/members/n1:replace?by=n2", "")
                                 .status()
                         == 204);
         write(2);
-        stop(1);
+        cluster.stop(1);
         putCopyBack(1);
 
         for (int starts = 0; starts < 2; starts++) {
-            start(1, Map.of());
+            cluster.start(1, Map.of());
             awaitConflict(1, 2);
-            assertEquals(503, client.put(httpPort(1), "forked", "x").status());
+            assertEquals(503, client.put(cluster.port(1), "forked", "x").status());
             write(2);
         }
 
-        stop(1);
-        Files.move(data(1), directory.resolve("dropped"));
-        start(1, joining(1, 2));
+        cluster.stop(1);
+        Files.move(cluster.data(1), directory.resolve("dropped"));
+        cluster.start(1, cluster.joining(1, 2));
         assertNothingLost(1);
         ParleyProcess.await("the end of the alarm", () -> !status(2).has("history_conflicts"));
     }
@@ -195,23 +189,25 @@ final class DisasterTest {
     }
 
     private void saveCopy(int node) throws IOException {
-        try (Stream<Path> files = Files.walk(data(node))) {
+        try (Stream<Path> files = Files.walk(cluster.data(node))) {
             for (Path file : files.toList()) {
-                Files.copy(file, directory.resolve("copy").resolve(data(node).relativize(file)));
+                Files.copy(
+                        file,
+                        directory.resolve("copy").resolve(cluster.data(node).relativize(file)));
             }
         }
     }
 
     private void putCopyBack(int node) throws IOException {
-        Files.move(data(node), directory.resolve("forgotten"));
-        Files.move(directory.resolve("copy"), data(node));
+        Files.move(cluster.data(node), directory.resolve("forgotten"));
+        Files.move(directory.resolve("copy"), cluster.data(node));
     }
 
     /** Quotas need a format level above the first, and the cluster rises to the newest level in one step. */
     private void awaitChain(int node) {
         ParleyProcess.await(
                 "the newest format level",
-                () -> client.send(httpPort(node), "PUT", "/v1/quotas/unused/*", "{\"keys\":1}")
+                () -> client.send(cluster.port(node), "PUT", "/v1/quotas/unused/*", "{\"keys\":1}")
                                         .status()
                                 / 100
                         == 2);
@@ -219,7 +215,7 @@ final class DisasterTest {
 
     private void awaitWrite(int node, String key) {
         ParleyProcess.await(
-                "a write", () -> client.put(httpPort(node), key, "x").status() / 100 == 2);
+                "a write", () -> client.put(cluster.port(node), key, "x").status() / 100 == 2);
     }
 
     private void awaitConflict(int stopped, int serving) {
@@ -244,27 +240,27 @@ final class DisasterTest {
     @Test
     void aRestoredNodeServesAloneAndItsPeersTakeItsClusterId() {
         backUpOneNode();
-        String cluster = restore(1);
-        start(2, peers(2));
-        start(1, peers(1));
-        awaitReady(1);
+        String clusterId = restore(1);
+        cluster.start(2, peers(2));
+        cluster.start(1, peers(1));
+        cluster.awaitReady(1);
         assertNothingLost(1);
 
-        assertThrows(RestartRequired.class, () -> awaitReady(2));
-        start(2, peers(2));
-        awaitReady(2);
+        assertThrows(RestartRequired.class, () -> cluster.awaitReady(2));
+        cluster.start(2, peers(2));
+        cluster.awaitReady(2);
         // The peer has copied the data, and restarts before it has asked for its vote.
-        start(2, peers(2));
-        awaitReady(2);
+        cluster.start(2, peers(2));
+        cluster.awaitReady(2);
         restore(3);
         assertRefused(3, peers(3), "is still running with different data");
         Map<String, String> empty = new HashMap<>(peers(3));
         empty.put("data.directory", directory.resolve("empty").toString());
-        empty.put("cluster.id", cluster);
-        start(3, empty);
+        empty.put("cluster.id", clusterId);
+        cluster.start(3, empty);
 
         awaitThreeVoters(2);
-        assertEquals(cluster, status(2).path("cluster").asText());
+        assertEquals(clusterId, status(2).path("cluster").asText());
         assertNothingLost(2);
     }
 
@@ -272,29 +268,29 @@ final class DisasterTest {
     void aClusterMovesToAnExternalZooKeeperAndBack() {
         Map<String, String> external = startZooKeeper();
         backUpOneNode();
-        String cluster = restore(1);
-        start(1, external);
-        awaitReady(1);
-        start(2, external);
-        assertThrows(RestartRequired.class, () -> awaitReady(2));
-        start(2, external);
-        awaitReady(2);
-        assertEquals(cluster, status(2).path("cluster").asText());
+        String clusterId = restore(1);
+        cluster.start(1, external);
+        cluster.awaitReady(1);
+        cluster.start(2, external);
+        assertThrows(RestartRequired.class, () -> cluster.awaitReady(2));
+        cluster.start(2, external);
+        cluster.awaitReady(2);
+        assertEquals(clusterId, status(2).path("cluster").asText());
         write(2);
         assertNothingLost(1);
-        stopAll();
+        cluster.stopAll();
 
         assertTrue(recover(1).contains("kept the tables only"));
-        start(1, Map.of());
-        awaitReady(1);
+        cluster.start(1, Map.of());
+        cluster.awaitReady(1);
         assertNothingLost(1);
         assertRefused(2, external, "a log that the cluster replaced");
         write(1);
-        stopAll();
+        cluster.stopAll();
 
         recover(1);
-        start(1, external);
-        awaitReady(1);
+        cluster.start(1, external);
+        cluster.awaitReady(1);
         assertNothingLost(1);
         assertRefused(2, external, "replaced");
     }
@@ -304,19 +300,19 @@ final class DisasterTest {
         Map<String, String> external = startZooKeeper();
         backUpOneNode();
         String backup = directory.resolve("backup").toString();
-        run(0, "restore", backup, "--data", data(1).toString(), "--cluster.id", "orders");
-        run(0, "restore", backup, "--data", data(3).toString(), "--copy");
+        run(0, "restore", backup, "--data", cluster.data(1).toString(), "--cluster.id", "orders");
+        run(0, "restore", backup, "--data", cluster.data(3).toString(), "--copy");
 
-        start(2, external);
-        awaitReady(2);
+        cluster.start(2, external);
+        cluster.awaitReady(2);
         assertRefused(1, external, "delete /parley/parley in ZooKeeper");
-        start(3, external);
+        cluster.start(3, external);
         assertNothingLost(3);
-        stopAll();
+        cluster.stopAll();
 
         Map<String, String> elsewhere =
                 new HashMap<>(Map.of("zookeeper.connect", external.get("zookeeper.connect") + "/elsewhere"));
-        start(1, elsewhere);
+        cluster.start(1, elsewhere);
         assertNothingLost(1);
         elsewhere.put("data.directory", directory.resolve("empty").toString());
         assertRefused(2, elsewhere, "restored clusters with this node's secret (orders)");
@@ -324,71 +320,72 @@ final class DisasterTest {
 
     @Test
     void damageInZooKeepersDirectoryIsFoundAndNoWriteIsDroppedSilently() throws IOException {
-        start(1, Map.of());
-        awaitReady(1);
+        cluster.start(1, Map.of());
+        cluster.awaitReady(1);
         write(1);
-        stopAll();
+        cluster.stopAll();
 
         Path snapshot = flipBit("snapshot.", 30);
-        assertTrue(run(1, "verify", data(1).toString()).contains(snapshot + " does not match its checksum"));
+        assertTrue(run(1, "verify", cluster.data(1).toString()).contains(snapshot + " does not match its checksum"));
         flipBit("snapshot.", 30);
         Path log = flipBit("log.", 200);
-        assertTrue(run(1, "recover", "--new-log", "--data", data(1).toString()).contains(log.toString()));
+        assertTrue(run(1, "recover", "--new-log", "--data", cluster.data(1).toString())
+                .contains(log.toString()));
         flipBit("log.", 200);
 
         recover(1);
         recover(1);
-        start(1, Map.of());
-        awaitReady(1);
+        cluster.start(1, Map.of());
+        cluster.awaitReady(1);
         assertNothingLost(1);
     }
 
     @Test
     void aWatchCannotResumeAfterARevisionThatTheSurvivorNeverSawCommitted() throws IOException {
-        start(1, Map.of());
-        awaitReady(1);
+        cluster.start(1, Map.of());
+        cluster.awaitReady(1);
         write(1);
         long confirmed = revision(1);
-        Path mark = data(1).resolve("identity/committed");
+        Path mark = cluster.data(1).resolve("identity/committed");
         byte[] earlierMark = Files.readAllBytes(mark);
         write(1);
-        stopAll();
+        cluster.stopAll();
         // The later entries now look like the proposals of a leader that was cut off.
         Files.write(mark, earlierMark);
 
         String printed = recover(1);
         assertTrue(printed.contains("the revisions after " + confirmed + " are unconfirmed"), printed);
-        start(1, Map.of());
+        cluster.start(1, Map.of());
         assertNothingLost(1);
         String watch = "/v1/watch?prefix=k&wait=1s&from=";
         assertEquals(
                 200,
-                client.send(httpPort(1), "GET", watch + (confirmed + 1), "", "Accept: application/json")
+                client.send(cluster.port(1), "GET", watch + (confirmed + 1), "", "Accept: application/json")
                         .status());
         assertEquals(
                 410,
-                client.send(httpPort(1), "GET", watch + (confirmed + 2), "", "Accept: application/json")
+                client.send(cluster.port(1), "GET", watch + (confirmed + 2), "", "Accept: application/json")
                         .status());
     }
 
     @Test
     void verifyCoversTheChatHistory() throws IOException {
-        start(1, Map.of());
-        awaitReady(1);
+        cluster.start(1, Map.of());
+        cluster.awaitReady(1);
         for (String text : List.of("first message", "second message")) {
             String body = "{\"text\":\"" + text + "\"}";
             ParleyProcess.await(
                     "a message",
-                    () -> client.send(httpPort(1), "POST", "/v1/chat/rooms/r/messages", body)
+                    () -> client.send(cluster.port(1), "POST", "/v1/chat/rooms/r/messages", body)
                                             .status()
                                     / 100
                             == 2);
         }
-        stopAll();
-        run(0, "verify", data(1).toString());
+        cluster.stopAll();
+        run(0, "verify", cluster.data(1).toString());
 
         Path journal;
-        try (Stream<Path> files = Files.list(data(1).resolve("gossip/chat"))) {
+        try (Stream<Path> files = Files.list(cluster.data(1).resolve("gossip/chat"))) {
             journal = files.filter(file -> file.getFileName().toString().startsWith("journal-"))
                     .findFirst()
                     .orElseThrow();
@@ -396,11 +393,11 @@ final class DisasterTest {
         String content = Files.readString(journal, StandardCharsets.ISO_8859_1);
         Files.writeString(journal, content.replace("first message", "FIRST message"), StandardCharsets.ISO_8859_1);
 
-        assertTrue(run(1, "verify", data(1).toString()).contains(journal + " has a damaged entry"));
+        assertTrue(run(1, "verify", cluster.data(1).toString()).contains(journal + " has a damaged entry"));
     }
 
     private Path flipBit(String prefix, int offset) throws IOException {
-        try (Stream<Path> files = Files.list(data(1).resolve("zookeeper/version-2"))) {
+        try (Stream<Path> files = Files.list(cluster.data(1).resolve("zookeeper/version-2"))) {
             Path file = files.filter(found -> found.getFileName().toString().startsWith(prefix))
                     .findFirst()
                     .orElseThrow();
@@ -413,21 +410,21 @@ final class DisasterTest {
     // -- commands ---------------------------------------------------------------------------------------------------
 
     private String recover(int node) {
-        return run(0, "recover", "--new-log", "--data", data(node).toString());
+        return run(0, "recover", "--new-log", "--data", cluster.data(node).toString());
     }
 
     private void backUpOneNode() {
-        start(4, Map.of());
-        awaitReady(4);
+        cluster.start(4, Map.of());
+        cluster.awaitReady(4);
         write(4);
         run(
                 0,
                 "backup",
                 "--endpoint",
-                url(4),
+                cluster.url(4),
                 "--out",
                 directory.resolve("backup").toString());
-        stop(4);
+        cluster.stop(4);
     }
 
     /** Returns the id of the new cluster. */
@@ -437,7 +434,7 @@ final class DisasterTest {
                 "restore",
                 directory.resolve("backup").toString(),
                 "--data",
-                data(node).toString(),
+                cluster.data(node).toString(),
                 "--json");
         return Endpoint.readJson(printed.getBytes(StandardCharsets.UTF_8))
                 .path("cluster")
@@ -469,7 +466,7 @@ final class DisasterTest {
     private void assertNothingLost(int node) {
         for (String key : acknowledged) {
             ParleyProcess.await("a read of " + key, () -> {
-                int status = client.get(httpPort(node), "/v1/kv/" + key).status();
+                int status = client.get(cluster.port(node), "/v1/kv/" + key).status();
                 assertTrue(status != 404, key + " is lost");
                 return status == 200;
             });
@@ -496,7 +493,7 @@ final class DisasterTest {
     }
 
     private JsonNode json(int node, String path) {
-        KvClient.Answer answer = client.get(httpPort(node), path);
+        KvClient.Answer answer = client.get(cluster.port(node), path);
         return Endpoint.readJson((answer.status() == 200 ? answer.body() : "{}").getBytes(StandardCharsets.UTF_8));
     }
 
@@ -510,83 +507,23 @@ final class DisasterTest {
     }
 
     private Map<String, String> peers(int node) {
-        String peers = IntStream.rangeClosed(1, 3).mapToObj(this::peer).collect(Collectors.joining(","));
-        return Map.of("zookeeper.embedded.server-id", Integer.toString(node), "zookeeper.embedded.peers", peers);
-    }
-
-    private String peer(int node) {
-        Ports ports = Ports.derivedFrom(httpPort(node));
-        return new ZooKeeperPeer(node, "127.0.0.1", ports.quorum(), ports.election(), ports.client(), httpPort(node))
-                .toString();
-    }
-
-    /** The settings that {@code --join} finds. */
-    private Map<String, String> joining(int node, int through) {
-        ClusterLookup.Answer cluster = ClusterLookup.ask(url(through), config(node, Map.of()));
-        return Map.of("zookeeper.connect", cluster.connect(), "cluster.may-begin", "false");
-    }
-
-    private void start(int node, Map<String, String> flags) {
-        stop(node);
-        nodes.put(node, Node.open(config(node, flags), "test", NodeEnvironment.real()));
-    }
-
-    private NodeConfig config(int node, Map<String, String> flags) {
-        Map<String, String> all = new HashMap<>(Map.of(
-                "node.id",
-                "n" + node,
-                "cluster.secret",
-                "the-secret-of-this-test",
-                "data.directory",
-                data(node).toString(),
-                "storage.flush-interval",
-                "10m",
-                "http.port",
-                Integer.toString(httpPort(node))));
-        all.putAll(flags);
-        var sources = new ConfigSources().environment(BusyMachine.ENVIRONMENT);
-        all.forEach(sources::flag);
-        return NodeConfig.from(sources);
+        return cluster.founding(node, 3);
     }
 
     /** On a busy machine, the other node may answer only after this one has started. */
     private void assertRefused(int node, Map<String, String> flags, String reason) {
-        start(node, flags);
+        cluster.start(node, flags);
         ParleyProcess.await("the refusal", () -> {
             String message;
             try {
-                nodes.get(node).awaitReady(Duration.ofMillis(10));
-                message = nodes.get(node).end().getNow("");
+                cluster.node(node).awaitReady(Duration.ofMillis(10));
+                message = cluster.node(node).end().getNow("");
             } catch (StartFailure refusal) {
                 message = refusal.getMessage();
             }
             assertTrue(message.isEmpty() || message.contains(reason), message);
             return !message.isEmpty();
         });
-        stop(node);
-    }
-
-    private void awaitReady(int node) {
-        assertTrue(nodes.get(node).awaitReady(ParleyProcess.PATIENCE), nodes.get(node)::waitsFor);
-    }
-
-    private void stop(int node) {
-        Optional.ofNullable(nodes.remove(node)).ifPresent(Node::close);
-    }
-
-    private void stopAll() {
-        List.copyOf(nodes.keySet()).forEach(this::stop);
-    }
-
-    private Path data(int node) {
-        return directory.resolve("n" + node);
-    }
-
-    private String url(int node) {
-        return "http://127.0.0.1:" + httpPort(node);
-    }
-
-    private int httpPort(int node) {
-        return port + node - 1;
+        cluster.stop(node);
     }
 }

@@ -1,19 +1,11 @@
 package dev.parley.manual;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import dev.parley.fixture.KvClient;
 import dev.parley.fixture.ParleyProcess;
-import dev.parley.http.cli.help.BuildVersion;
-import dev.parley.http.cli.node.ClusterLayout;
-import dev.parley.http.node.Node;
-import dev.parley.http.node.config.ConfigSources;
-import dev.parley.http.node.config.NodeConfig;
-import dev.parley.http.node.config.Setting;
-import dev.parley.http.node.runtime.NodeEnvironment;
+import dev.parley.fixture.TestCluster;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.Map;
 
 /** What runs before the first example of a page that needs it. The ports are those of the manual, moved by as much as 7070. */
 public enum ManualSetup {
@@ -21,32 +13,29 @@ public enum ManualSetup {
     ONE_NODE("one node") {
         @Override
         public Runnable start(Path directory, int port) {
-            // Most pages need one, and in this process it starts in a fraction of the time.
-            NodeConfig config = NodeConfig.from(new ConfigSources()
-                    .flag(Setting.NODE_ID.key(), "dev")
-                    .flag(
-                            Setting.CONFIG_KEY_FILE.key(),
-                            ClusterLayout.sealingKeyFile(directory, new SecureRandom())
-                                    .toString())
-                    .flag(Setting.HTTP_PORT.key(), Integer.toString(port))
-                    .flag(
-                            Setting.DATA_DIRECTORY.key(),
-                            directory.resolve("data").resolve("dev").toString()));
-            Node node = Node.open(config, BuildVersion.text(), NodeEnvironment.real());
-            assertTrue(node.awaitReady(ParleyProcess.PATIENCE), node::missing);
+            var cluster =
+                    TestCluster.atPort(port, directory).withoutCommonSecret().withSealingKey();
+            cluster.start(
+                    1,
+                    Map.of(
+                            "node.id",
+                            "dev",
+                            "data.directory",
+                            directory.resolve("data/dev").toString()));
+            cluster.awaitReady(1);
             awaitText(port, "/v1/events?category=leadership", "leader_elected");
             awaitText(port, "/v1/events?category=cluster", "node_joined");
             awaitText(port, "/v1/status", "\"role\":\"leader\"");
-            return node::close;
+            return cluster::close;
         }
     },
     /** A new cluster at 7071, 7072 and 7073. */
     THREE_NODES("three nodes") {
         @Override
         public Runnable start(Path directory, int port) {
-            var cluster =
-                    ParleyProcess.start(directory, "cluster", "--nodes", "3", "--port", Integer.toString(port + 1));
-            cluster.awaitLine("ready"::equals);
+            var cluster = TestCluster.atPort(port + 1, directory.resolve("data/cluster"))
+                    .withSealingKey();
+            cluster.startFounders(3);
             awaitText(port + 1, "/v1/leader", "\"node\"");
             return cluster::close;
         }
