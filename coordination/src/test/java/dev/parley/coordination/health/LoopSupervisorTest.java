@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.parley.coordination.health.LoopSupervisor.Crash;
 import dev.parley.coordination.health.LoopSupervisor.Seen;
 import dev.parley.store.storage.DamagedTables;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -19,11 +20,16 @@ import org.junit.jupiter.api.Test;
 
 final class LoopSupervisorTest {
     private final LoopSupervisor parts = new LoopSupervisor(System::nanoTime);
+    private final List<Part> created = new ArrayList<>();
 
     /** A part that waits for what happens to it. */
-    private static final class Part implements Runnable {
+    private final class Part implements Runnable {
         private final LinkedBlockingQueue<Throwable> happening = new LinkedBlockingQueue<>();
         private final AtomicInteger begun = new AtomicInteger();
+
+        Part() {
+            created.add(this);
+        }
 
         @Override
         public void run() {
@@ -32,6 +38,7 @@ final class LoopSupervisorTest {
                 switch (happening.take()) {
                     case RuntimeException crash -> throw crash;
                     case Error crash -> throw crash;
+                    case InterruptedException end -> throw end;
                     default -> throw new IllegalStateException();
                 }
             } catch (InterruptedException ended) {
@@ -43,6 +50,7 @@ final class LoopSupervisorTest {
     @AfterEach
     void close() {
         parts.close();
+        created.forEach(part -> part.happening.add(new InterruptedException()));
     }
 
     @Test

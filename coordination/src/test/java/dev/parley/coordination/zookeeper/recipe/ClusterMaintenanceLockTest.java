@@ -16,6 +16,8 @@ import dev.parley.store.table.MaintenanceLock.Permit;
 import dev.parley.store.table.MaintenanceLock.State;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +41,7 @@ final class ClusterMaintenanceLockTest {
     private EnsembleConnection second;
     private ClusterMaintenanceLock one;
     private ClusterMaintenanceLock two;
+    private final List<Permit> permits = new ArrayList<>();
 
     @BeforeEach
     void start() {
@@ -52,14 +55,16 @@ final class ClusterMaintenanceLockTest {
 
     @AfterEach
     void stop() {
+        permits.forEach(Permit::close);
         first.close();
         second.close();
         server.close();
     }
 
-    private static Permit given(CompletableFuture<Optional<Permit>> asked) {
+    private Permit given(CompletableFuture<Optional<Permit>> asked) {
         await().atMost(LIMIT).until(asked::isDone);
-        return asked.join().orElseThrow();
+        permits.add(asked.join().orElseThrow());
+        return permits.getLast();
     }
 
     /** The mutex itself can be released only by the thread that acquired it. */

@@ -64,7 +64,7 @@ class PeerLinksTest {
         final Mesh mesh;
         final PeerTransport transport;
         final ParleyHttp http;
-        final Chat room;
+        final GossipServices gossip;
         final List<Integer> sizes = new CopyOnWriteArrayList<>();
         final Set<Integer> sizesReadOnSelector = ConcurrentHashMap.newKeySet();
 
@@ -94,19 +94,18 @@ class PeerLinksTest {
                     },
                     SnapshotOffers::none);
             var parts = new LoopSupervisor(System::nanoTime);
-            room = Chat.open(mesh, chat, System::nanoTime, System::currentTimeMillis);
+            gossip = new GossipServices(
+                    mesh,
+                    Groups.open(mesh, System::nanoTime, System::currentTimeMillis, parts.part("groups")),
+                    Channels.open(mesh, System::currentTimeMillis, parts.part("channels")),
+                    Chat.open(mesh, chat, System::nanoTime, System::currentTimeMillis));
             http = ParleyHttp.listen(
                     new HttpConfig("127.0.0.1", port, name, "test", "1", List.of()),
                     new NodeServices(
                             new SwitchableReplica(System::nanoTime),
                             new TestFacts(),
                             internal,
-                            new GossipServices(
-                                    mesh,
-                                    Groups.open(
-                                            mesh, System::nanoTime, System::currentTimeMillis, parts.part("groups")),
-                                    Channels.open(mesh, System::currentTimeMillis, parts.part("channels")),
-                                    room),
+                            gossip,
                             Checkpoints.NONE,
                             board(),
                             dev.parley.http.api.process.ProcessService.NONE,
@@ -148,7 +147,7 @@ class PeerLinksTest {
             http.close();
             mesh.close();
             transport.close();
-            room.close();
+            TestServer.close(gossip);
         }
     }
 

@@ -90,6 +90,7 @@ public final class ProcessNode implements AutoCloseable, ProcessService {
             agent.close();
             placer.close();
         }
+        host.close();
         server.close();
         node.close();
     }
