@@ -114,6 +114,10 @@ public final class Checkers {
                 "disaster",
                 "add, read, watch, lock; a disaster loses only the newest writes, and leaves one history",
                 DisasterChecker::new);
+        add(
+                "workers",
+                "owner, beats, exits; like singletons, and one job remains, no tick runs twice, no node halts",
+                WorkerChecker::new);
         add("stats", "any operations; each kind succeeded at least once", StatsChecker::new);
     }
 

@@ -134,6 +134,9 @@ final class RunCommand implements Callable<Integer> {
                             + " only into clusters that it starts");
         }
         faults.forEach(this::checkDisaster);
+        if (Faults.needWorkers(faults) && !Workloads.WITH_WORKERS.contains(workload)) {
+            throw Usage.error(spec, "faults of workers need --workload " + String.join(" or ", Workloads.WITH_WORKERS));
+        }
         runner.checkApis(spec, api.chosen());
         api.check(spec, workload);
         return Usage.check(spec, () -> new Plan(workload, faults, time, clients, rate, seed.seed(), timeout))

@@ -72,7 +72,7 @@ final class SuiteCommand implements Callable<Integer> {
             paramLabel = "GROUP",
             description =
                     "With --full, run only these groups: process, network, clock, disk, stall, membership, voters,"
-                            + " secure, old-copy, lost-majority.")
+                            + " secure, workers, old-copy, lost-majority.")
     private List<String> groups = List.of();
 
     @Option(

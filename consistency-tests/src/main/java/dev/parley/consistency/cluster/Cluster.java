@@ -17,6 +17,11 @@ public interface Cluster extends AutoCloseable {
 
     Set<Ability> abilities();
 
+    /** Returns the IP address at which the nodes reach the machine that runs the suite. */
+    default String suiteAddress() {
+        return "127.0.0.1";
+    }
+
     /**
      * Starts a node that joins the cluster. It does not become one of {@link #machines()}.
      *

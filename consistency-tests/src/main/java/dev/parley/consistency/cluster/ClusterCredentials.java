@@ -48,6 +48,20 @@ public final class ClusterCredentials {
         }
     }
 
+    /** Returns the credentials that a child process has received as their {@link #environment}. */
+    public static ClusterCredentials fromEnvironment(Map<String, String> variables) throws IOException {
+        String caFile = variables.get("PARLEY_CA_FILE");
+        String accessFile = variables.get("PARLEY_ACCESS_FILE");
+        if (caFile == null || accessFile == null) {
+            return NONE;
+        }
+        String[] header = Files.readString(Path.of(accessFile)).strip().split(": ", 2);
+        return new ClusterCredentials(
+                trusting(Path.of(caFile)).tls,
+                Map.of(header[0], header[1]),
+                Map.of("PARLEY_CA_FILE", caFile, "PARLEY_ACCESS_FILE", accessFile));
+    }
+
     /** Adds a token, and writes it to the file from which Parley's own clients will read it. */
     ClusterCredentials withToken(String token, Path accessFile) throws IOException {
         Files.createFile(

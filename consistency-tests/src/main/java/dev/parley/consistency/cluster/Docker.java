@@ -212,6 +212,7 @@ public final class Docker implements Cluster {
         settings.put("PARLEY_CLUSTER_ID", "consistency");
         settings.put("PARLEY_CLUSTER_SECRET", SECRET);
         settings.put("PARLEY_HTTP_ADVERTISE_URL", scheme + name + ":" + HTTP_PORT);
+        settings.putIfAbsent("PARLEY_PROCESSES_CALLBACK_HOSTS", suiteAddress());
         settings.putIfAbsent("PARLEY_LOGGING_FILE", "/var/lib/parley/parley.log");
         settings.put("PARLEY_HTTP_STOP_DELAY", "0s"); // Clients of the suite go to another node by themselves.
         settings.putIfAbsent("PARLEY_ZOOKEEPER_SESSION_TIMEOUT", "4s");
@@ -325,10 +326,15 @@ public final class Docker implements Cluster {
     }
 
     @Override
+    public String suiteAddress() {
+        return prefix + "1";
+    }
+
+    @Override
     public SlowNetwork slow(Duration delay, long bytesPerSecond) {
         return new DockerSlowNetwork(
                 Stream.of(machines, servers).<Machine>flatMap(List::stream).toList(),
-                prefix + "1",
+                suiteAddress(),
                 new Link.Delay(delay, delay),
                 bytesPerSecond);
     }

@@ -9,6 +9,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -32,6 +33,7 @@ final class DockerMachine implements Machine {
     private final GenericContainer<?> container;
     private final Optional<DockerSecurity> security;
     private final Optional<DiskDelays> diskDelays;
+    private final List<Integer> earlierExitCodes = new ArrayList<>();
 
     DockerMachine(
             String name,
@@ -139,8 +141,23 @@ final class DockerMachine implements Machine {
 
     @Override
     public void start() {
+        exitCode().ifPresent(earlierExitCodes::add);
         attempt("start", () -> docker().startContainerCmd(container.getContainerId())
                 .exec());
+    }
+
+    @Override
+    public List<Integer> exitCodes() {
+        return Stream.concat(earlierExitCodes.stream(), exitCode().stream()).toList();
+    }
+
+    private Optional<Integer> exitCode() {
+        return Optional.of(docker().inspectContainerCmd(container.getContainerId())
+                        .exec()
+                        .getState())
+                .filter(state -> !Boolean.TRUE.equals(state.getRunning()))
+                .map(InspectContainerResponse.ContainerState::getExitCodeLong)
+                .map(Long::intValue);
     }
 
     /** Tries again, because a busy kernel sometimes fails to freeze all threads. */

@@ -55,7 +55,7 @@ public final class Link implements AutoCloseable {
     private volatile State state = new State.Open();
 
     /** Makes a link to a port of this machine. */
-    Link(int targetPort, Delay delay) {
+    public Link(int targetPort, Delay delay) {
         this(
                 InetAddress.getLoopbackAddress(),
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), targetPort),
@@ -82,7 +82,7 @@ public final class Link implements AutoCloseable {
     }
 
     /** Returns the port that callers connect to. */
-    int port() {
+    public int port() {
         return listening.getLocalPort();
     }
 

@@ -6,6 +6,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** A node or ZooKeeper server as a process of this machine. */
-final class LocalMachine implements Machine {
+/** A node, ZooKeeper server or worker as a process of this machine. */
+public final class LocalMachine implements Machine {
     private static final int STOP_SECONDS = 20;
     private static final int LOG_BYTES = 256 << 10;
 
@@ -25,6 +26,7 @@ final class LocalMachine implements Machine {
     private final Map<String, String> settings;
     private final Path log;
     private final int zooKeeperPort;
+    private final List<Integer> earlierExitCodes = new ArrayList<>();
     private Optional<Process> started = Optional.empty();
     private Optional<DiskDelays> diskDelays = Optional.empty();
     private boolean paused;
@@ -36,7 +38,7 @@ final class LocalMachine implements Machine {
      * @param log gets the output
      * @param zooKeeperPort the port of its ZooKeeper server; 0 when it runs none
      */
-    LocalMachine(
+    public LocalMachine(
             String name, URI url, List<String> command, Map<String, String> settings, Path log, int zooKeeperPort) {
         this.name = name;
         this.url = url;
@@ -76,6 +78,7 @@ final class LocalMachine implements Machine {
         if (state() != State.DOWN) {
             throw new ClusterException(name + " is already running");
         }
+        started.ifPresent(ended -> earlierExitCodes.add(ended.exitValue()));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().keySet().removeIf(variable -> variable.startsWith("PARLEY_"));
         builder.environment().putAll(settings);
@@ -86,6 +89,12 @@ final class LocalMachine implements Machine {
         } catch (IOException notStarted) {
             throw new ClusterException(name + " could not be started", notStarted);
         }
+    }
+
+    @Override
+    public List<Integer> exitCodes() {
+        Optional<Integer> last = started.filter(process -> !process.isAlive()).map(Process::exitValue);
+        return Stream.concat(earlierExitCodes.stream(), last.stream()).toList();
     }
 
     /** Changes an environment variable for the following starts. */

@@ -55,6 +55,7 @@ public final class LocalProcesses implements Cluster {
         common.put("PARLEY_CLUSTER_ID", "consistency");
         common.put("PARLEY_CLUSTER_SECRET", "a-secret-for-the-suite-only");
         common.putIfAbsent("PARLEY_ZOOKEEPER_SESSION_TIMEOUT", "4s");
+        common.putIfAbsent("PARLEY_PROCESSES_CALLBACK_HOSTS", suiteAddress());
         guestSettings = new HashMap<>(common);
         guestSettings.put(
                 "PARLEY_ZOOKEEPER_CONNECT",

@@ -38,6 +38,11 @@ public interface Machine {
 
     void resume();
 
+    /** Returns the exit code of each time that the process has ended, oldest first, if the suite has started it. */
+    default List<Integer> exitCodes() {
+        return List.of();
+    }
+
     /** Returns what the process has logged; the end of it when it is long. */
     String log();
 

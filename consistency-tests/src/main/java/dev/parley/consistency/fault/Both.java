@@ -2,6 +2,7 @@ package dev.parley.consistency.fault;
 
 import dev.parley.consistency.cluster.Ability;
 import dev.parley.consistency.cluster.Cluster;
+import dev.parley.consistency.service.WorkerPool;
 import java.util.Random;
 
 /** Two faults at the same time. */
@@ -11,6 +12,12 @@ record Both(Fault first, Fault second) implements Fault {
     @Override
     public Ability needs() {
         return first.needs();
+    }
+
+    @Override
+    public void aimAt(WorkerPool pool) {
+        first.aimAt(pool);
+        second.aimAt(pool);
     }
 
     @Override

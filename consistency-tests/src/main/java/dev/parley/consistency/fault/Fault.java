@@ -3,6 +3,7 @@ package dev.parley.consistency.fault;
 import dev.parley.consistency.cluster.Ability;
 import dev.parley.consistency.cluster.Cluster;
 import dev.parley.consistency.cluster.Machine;
+import dev.parley.consistency.service.WorkerPool;
 import java.util.List;
 import java.util.Random;
 
@@ -13,6 +14,9 @@ public interface Fault {
 
     /** Called before the first {@link #begin}, for faults whose steps depend on the clients' progress. */
     default void attach(FaultJournal journal) {}
+
+    /** Called before the first {@link #begin} if the workload has a service, for faults that hit its workers. */
+    default void aimAt(WorkerPool pool) {}
 
     /** Whether the fault waits for the clients' progress. If so, the clients work until it has ended, even when the run's time is over. */
     default boolean needsClients() {

@@ -129,6 +129,22 @@ public final class Faults {
                 "lost-majority",
                 "wipes the disks of a majority, and recovers the cluster from a lagging survivor",
                 LostMajority::new);
+        add(
+                "kill-worker",
+                "kills a worker of the workload callback or cron (SIGKILL)",
+                () -> new WorkerFault(WorkerFault.Mode.KILL));
+        add(
+                "pause-worker",
+                "pauses a worker until its leases have expired (SIGSTOP)",
+                () -> new WorkerFault(WorkerFault.Mode.PAUSE));
+        add(
+                "isolate-worker",
+                "drops a worker's requests to the nodes, while their calls still reach it",
+                () -> new WorkerFault(WorkerFault.Mode.ISOLATE));
+        add(
+                "redeploy",
+                "stops all workers for 9 s or more, and starts new ones",
+                () -> new WorkerFault(WorkerFault.Mode.REDEPLOY));
     }
 
     private Faults() {}
@@ -187,6 +203,11 @@ public final class Faults {
     /** Whether the fault of that name loses acknowledged writes. */
     public static boolean isDisaster(String name) {
         return named(name).filter(Disaster.class::isInstance).isPresent();
+    }
+
+    /** Whether one of these faults, which may be joined by {@code +}, hits the workers of a service. */
+    public static boolean needWorkers(List<String> names) {
+        return single(names).stream().flatMap(name -> named(name).stream()).anyMatch(WorkerFault.class::isInstance);
     }
 
     /** Makes the fault of that name. Two names joined by {@code +} are both faults at once. */

@@ -34,6 +34,10 @@ final class Headline {
                 "Two reads of the same state contradict each other";
             case "wrong-snapshot", "wrong-layers" -> "A read does not match the state at the revision that it reports";
             case "damaged", "torn", "later" -> "A backup is damaged, or is not a consistent snapshot";
+            case "two-workers" -> "A replaced worker kept running beside its successor";
+            case "tick-twice" -> "A scheduled run happened twice";
+            case "halted" -> "A node halted, or did not shut down in time";
+            case "unsaved" -> "A program was killed before its stop timeout had passed";
             case "stalled" -> "A connected majority of the nodes stopped accepting writes";
             case "gave-up" -> "A client lost a lock, or stopped waiting for it, although the cluster was available";
             case "stale-report", "outsider-counted", "bystander-counted" ->

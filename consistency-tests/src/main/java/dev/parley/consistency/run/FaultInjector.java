@@ -53,6 +53,7 @@ final class FaultInjector {
 
     void start() {
         faults.values().forEach(fault -> fault.attach(context.recorder()));
+        context.service().ifPresent(pool -> faults.values().forEach(fault -> fault.aimAt(pool)));
         // The clients start after this call, so their deadline is never earlier than this one.
         endNanos = System.nanoTime() + context.plan().time().toNanos();
         thread.start();

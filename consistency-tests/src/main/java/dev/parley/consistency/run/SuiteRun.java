@@ -30,7 +30,9 @@ public record SuiteRun(String group, String workload, List<String> faults, List<
             "bank", "partition-halves",
             "counter", "kill",
             "unique-ids", "pause",
-            "convergence", "kill-all");
+            "convergence", "kill-all",
+            "callback", "kill+pause-worker",
+            "cron", "kill");
 
     private static final List<String> QUICK_OTHERS = List.of("kill", "partition-one", "pause");
 
@@ -103,6 +105,9 @@ public record SuiteRun(String group, String workload, List<String> faults, List<
     private static final String VOTERS_GROUP = "voters";
 
     private static final String SECURE_GROUP = "secure";
+
+    private static final List<String> WORKER_FAULTS =
+            List.of("kill+pause-worker", "partition-one+kill-worker", "isolate-worker", "redeploy");
 
     /** Each of these faults is a group of its own. */
     private static final List<String> DISASTERS = List.of("old-copy", "lost-majority");
@@ -223,6 +228,9 @@ public record SuiteRun(String group, String workload, List<String> faults, List<
             runs.addAll(byEtcd(group, workloads));
         });
         workloads.forEach(workload -> runs.add(secure(workload, "vanish-zookeeper", "kill", "pause")));
+        Workloads.WITH_WORKERS.stream()
+                .filter(workloads::contains)
+                .forEach(workload -> runs.add(new SuiteRun("workers", workload, WORKER_FAULTS)));
         runs.addAll(withVoterChanges(workloads, "register", "set", "lock", "watch"));
         runs.addAll(withDisasters(workloads));
         return runs;
@@ -240,7 +248,7 @@ public record SuiteRun(String group, String workload, List<String> faults, List<
     /** All faults of {@link #full}. */
     static List<String> faultsOfFull() {
         return Stream.concat(
-                        GROUPS.values().stream().flatMap(List::stream),
+                        Stream.concat(GROUPS.values().stream().flatMap(List::stream), WORKER_FAULTS.stream()),
                         Stream.of("membership", "vanish-zookeeper", "old-copy", "lost-majority"))
                 .toList();
     }

@@ -14,6 +14,7 @@ import dev.parley.consistency.cluster.Polling;
 import dev.parley.consistency.history.History;
 import dev.parley.consistency.history.HistoryEvent;
 import dev.parley.consistency.json.Json;
+import dev.parley.consistency.service.WorkerPool;
 import dev.parley.consistency.workload.Call;
 import dev.parley.consistency.workload.Workload;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -52,6 +54,7 @@ public final class TestContext implements AutoCloseable {
         this.plan = plan;
         this.random = new Random(plan.seed());
         this.workload = workload.apply("c" + Long.toString(System.currentTimeMillis(), 36));
+        this.workload.attach(cluster);
         cluster.machines().forEach(this::client);
         this.clients = new Clients(this.workload, workedThrough(), recorder, plan);
     }
@@ -75,6 +78,10 @@ public final class TestContext implements AutoCloseable {
 
     public Clients clients() {
         return clients;
+    }
+
+    Optional<WorkerPool> service() {
+        return workload.service();
     }
 
     Recorder recorder() {

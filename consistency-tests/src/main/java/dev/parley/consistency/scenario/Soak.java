@@ -28,7 +28,7 @@ import java.util.function.Predicate;
  *
  * @param summary one line for {@code parley soak --list}
  * @param rounds how many the full form has
- * @param needs {@link Ability#NETWORK} when the soak cuts networks, and {@link Ability#DISK_DELAYS} when it stalls or slows disks
+ * @param needs {@link Ability#NETWORK} when the soak needs containers, and {@link Ability#DISK_DELAYS} when it stalls or slows disks
  * @param valueBytes how long the values are that clients write, about
  * @param start starts the cluster
  */

@@ -144,7 +144,14 @@ public final class Soaks {
                     10,
                     Ability.DISK_DELAYS,
                     SMALL_VALUES,
-                    SlowDisksRound::start));
+                    SlowDisksRound::start),
+            new Soak(
+                    "slow-programs",
+                    "restarts each node beside a busy processor, while programs take 8 s to stop; requires Docker",
+                    10,
+                    Ability.NETWORK,
+                    SMALL_VALUES,
+                    SlowProgramsRound::start));
 
     private Soaks() {}
 

@@ -59,11 +59,11 @@ final class SingletonWorkload implements Workload {
                 : new Call("owner", name, Json.NULL, node -> owner(node, name));
     }
 
-    private static Completion steer(NodeClient node, String name, String verb) {
+    static Completion steer(NodeClient node, String name, String verb) {
         return Completion.ofWrite(node.send("POST", "/v1/processes/" + name + ":" + verb), Json.of(verb));
     }
 
-    private static Completion owner(NodeClient node, String name) {
+    static Completion owner(NodeClient node, String name) {
         Reply reply = node.send("GET", "/v1/singletons/" + name);
         return reply.status() == 200
                 ? Completion.ok(Store.object(Map.of("token", reply.member("token"), "node", reply.member("node"))))

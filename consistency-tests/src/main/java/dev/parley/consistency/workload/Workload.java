@@ -2,13 +2,23 @@ package dev.parley.consistency.workload;
 
 import dev.parley.consistency.checker.Checker;
 import dev.parley.consistency.client.NodeClient;
+import dev.parley.consistency.cluster.Cluster;
 import dev.parley.consistency.history.HistoryEvent;
+import dev.parley.consistency.service.WorkerPool;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
 /** What clients do, and how the history of it is judged. An object serves one run; {@link #next} is called by many threads. */
 public interface Workload extends AutoCloseable {
+
+    /** Called once before anything else, for workloads that need more of the cluster than its API. The nodes may not be ready yet. */
+    default void attach(Cluster cluster) {}
+
+    /** Returns the service that the nodes call in this workload, if there is one. */
+    default Optional<WorkerPool> service() {
+        return Optional.empty();
+    }
 
     /**
      * Brings the cluster into the state that the operations need. Called before clients work, until it returns true.

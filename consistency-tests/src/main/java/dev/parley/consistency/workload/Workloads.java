@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -14,6 +15,9 @@ import java.util.function.Function;
 public final class Workloads {
     /** The only workload whose checker allows for faults that lose acknowledged writes. */
     public static final String DISASTER = "disaster";
+
+    /** The workloads in which the nodes call a service, whose workers can be hit by faults. */
+    public static final List<String> WITH_WORKERS = List.of("callback", "cron");
 
     /** By which APIs a workload can be done. */
     public enum Reach {
@@ -124,6 +128,11 @@ public final class Workloads {
                 DISASTER,
                 "sets, watches and locks keep their guarantees when acknowledged writes are lost",
                 DisasterWorkload::new);
+        add(
+                "callback",
+                "a replaced worker of a service cannot write, and exactly one remains after recovery",
+                ServiceWorkload::callback);
+        add("cron", "a scheduled job runs no tick twice, and continues after recovery", ServiceWorkload::cron);
     }
 
     private Workloads() {}

@@ -64,8 +64,8 @@ class KnownHistoriesTest {
         Set<String> accepted = models(cases, true);
         Set<String> rejected = models(cases, false);
         for (String model : Checkers.all().keySet()) {
-            // These have tests of their own: with published histories, with backups, and RealClientsCheckerTest.
-            if (!Set.of("cas-register", "backup", "real-clients").contains(model)) {
+            // These have tests of their own: the published histories, and a test class for each of the others.
+            if (!Set.of("cas-register", "backup", "real-clients", "workers").contains(model)) {
                 assertTrue(accepted.contains(model), () -> "no case is valid for " + model);
                 assertTrue(rejected.contains(model), () -> "no case is a violation for " + model);
             }

@@ -34,7 +34,7 @@ class SuiteRunTest {
                         .distinct()
                         .count());
         assertEquals(
-                7 * WORKLOADS.size(),
+                7 * WORKLOADS.size() + Workloads.WITH_WORKERS.size(),
                 SuiteRun.full(WORKLOADS).stream()
                         .filter(run ->
                                 run.apis().equals(List.of(Api.PARLEY)) && !run.changesVoters() && !run.isDisaster())
@@ -75,7 +75,7 @@ class SuiteRunTest {
     void aRunHasNoFaultTwiceAndNotMoreThanFindTime() {
         SuiteRun.full(WORKLOADS).forEach(run -> {
             assertEquals(run.faults().size(), Set.copyOf(run.faults()).size(), run.toString());
-            assertTrue(run.faults().size() <= 3, run.toString());
+            assertTrue(run.faults().size() <= (Faults.needWorkers(run.faults()) ? 4 : 3), run.toString());
         });
     }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A round of every soak that cuts networks, on containers of the image {@code parley:test}, which docker/build makes. */
+/** A round of every soak that needs containers, with the image {@code parley:test}, which docker/build makes. */
 @Tag("extended")
 @Tag("exhaustive")
 @Tag("containers")

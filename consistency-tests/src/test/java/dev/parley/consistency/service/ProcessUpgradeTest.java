@@ -1,0 +1,146 @@
+package dev.parley.consistency.service;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.parley.consistency.client.MachineProbe;
+import dev.parley.consistency.client.NodeClient;
+import dev.parley.consistency.client.Reply;
+import dev.parley.consistency.cluster.Cluster;
+import dev.parley.consistency.cluster.Docker;
+import dev.parley.consistency.cluster.Machine;
+import dev.parley.consistency.cluster.NodeBuild;
+import dev.parley.consistency.cluster.Polling;
+import dev.parley.consistency.json.Json;
+import dev.parley.consistency.run.TestBed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A process of each kind, registered by version 1.1, keeps working while three containers are upgraded one after the other. */
+@Tag("extended")
+@Tag("containers")
+class ProcessUpgradeTest {
+
+    private static final Path RELEASED =
+            Path.of("../http/system-tests/src/test/resources/released/d8884408/classes.jar");
+    private static final long RELEASED_LEVEL = 14;
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    private static final Map<String, String> SETTINGS = Map.of(
+            "PARLEY_ZOOKEEPER_SESSION_TIMEOUT", "10s",
+            "PARLEY_PROCESSES_COMMANDS",
+                    "count=[\"/bin/sh\",\"-c\",\"while :; do echo >>/var/lib/parley/count; sleep 0.5; done\"]");
+
+    /** Each process is named after its kind. */
+    private static final Map<String, String> ARGUMENTS = Map.of(
+            "heartbeat", "{\"key\":\"work/heartbeat\"}",
+            "command", "{\"command\":\"count\"}",
+            "callback", "{\"url\":\"URL\"}",
+            "cron", "{\"url\":\"URL\",\"schedule\":\"* * * * * *\"}");
+
+    @Test
+    void processesKeepWorkingThroughARollingUpgrade(@TempDir Path directory) throws IOException {
+        Path overlay = Files.copy(RELEASED, directory.resolve("overlay.jar"));
+        var kind = new Docker.Kind(
+                NodeBuild.IMAGE, 3, 0, TestBed.withDefaults(SETTINGS), false, false, false, Optional.of(overlay));
+        try (Cluster cluster = new Docker(kind, directory.resolve("nodes"));
+                WorkerPool service = new WorkerPool(cluster);
+                NodeClient client = new NodeClient(cluster.machines().getFirst(), Duration.ofSeconds(30))) {
+            service.start();
+            cluster.machines().forEach(ProcessUpgradeTest::awaitReady);
+            register(client, service);
+            awaitWork(cluster, client, "before the upgrade");
+
+            // A running container keeps the file that it has mounted, and gets the empty jar at its next start.
+            Files.delete(overlay);
+            new JarOutputStream(Files.newOutputStream(overlay), new Manifest()).close();
+            for (Machine node : cluster.machines()) {
+                Polling.require(() -> level(client, node) == RELEASED_LEVEL, TIMEOUT, node.name() + " did not run 1.1");
+                node.stop();
+                node.start();
+                awaitReady(node);
+                Polling.require(() -> level(client, node) > RELEASED_LEVEL, TIMEOUT, node.name() + " was not upgraded");
+                register(client, service);
+                awaitWork(cluster, client, "after the upgrade of " + node.name());
+            }
+
+            // Version 1.1 would have given the successor the same token.
+            long token = highestToken(service);
+            service.workers().forEach(worker -> worker.process().kill());
+            service.start();
+            Polling.require(() -> highestToken(service) > token, TIMEOUT, "no successor wrote with a higher token");
+            List<Json> ticks = service.events("tick", "cron").stream()
+                    .map(run -> run.get("tick"))
+                    .toList();
+            assertEquals(ticks.stream().distinct().toList(), ticks, "no tick runs twice");
+        }
+    }
+
+    private static void awaitReady(Machine node) {
+        assertTrue(Polling.await(() -> MachineProbe.isReady(node), TIMEOUT), node::log);
+    }
+
+    /** A service repeats its registration whenever it starts, so the same request must succeed at every stage. */
+    private static void register(NodeClient client, WorkerPool service) {
+        ARGUMENTS.forEach((kind, arguments) -> {
+            String body = "{\"kind\":\"" + kind + "\",\"arguments\":" + arguments.replace("URL", service.url()) + "}";
+            Reply reply = Polling.find(
+                            () -> Optional.of(client.send("PUT", "/v1/processes/" + kind, Map.of(), body))
+                                    .filter(answer -> answer.success() || answer.status() / 100 == 4),
+                            TIMEOUT)
+                    .orElseThrow();
+            assertTrue(reply.success(), reply::text);
+        });
+    }
+
+    private static void awaitWork(Cluster cluster, NodeClient client, String when) {
+        for (String kind : ARGUMENTS.keySet()) {
+            Set<String> seen = new HashSet<>();
+            boolean works = Polling.await(
+                    () -> {
+                        progress(cluster, client, kind).ifPresent(seen::add);
+                        return seen.size() > 1;
+                    },
+                    TIMEOUT);
+            assertTrue(
+                    works,
+                    () -> "no work " + when + ": "
+                            + client.send("GET", "/v1/processes/" + kind).text());
+        }
+    }
+
+    /** Returns a text that changes whenever the process does some work. */
+    private static Optional<String> progress(Cluster cluster, NodeClient client, String kind) {
+        if (kind.equals("command")) {
+            return Optional.of(cluster.machines().stream()
+                    .map(node -> node.onDisk("cat count 2>/dev/null | wc -l"))
+                    .collect(Collectors.joining()));
+        }
+        return client.send("GET", NodeClient.key("work/" + kind)).header("etag");
+    }
+
+    private static long level(NodeClient client, Machine node) {
+        return client.send("GET", "/v1/members/" + node.name())
+                .member("format_level")
+                .asLong(0);
+    }
+
+    private static long highestToken(WorkerPool service) {
+        return service.events("write", "callback").stream()
+                .mapToLong(write -> write.get("token").asLong(0))
+                .max()
+                .orElseThrow();
+    }
+}
