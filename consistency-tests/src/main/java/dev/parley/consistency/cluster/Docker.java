@@ -213,6 +213,8 @@ public final class Docker implements Cluster {
         settings.put("PARLEY_CLUSTER_SECRET", SECRET);
         settings.put("PARLEY_HTTP_ADVERTISE_URL", scheme + name + ":" + HTTP_PORT);
         settings.putIfAbsent("PARLEY_PROCESSES_CALLBACK_HOSTS", suiteAddress());
+        // With access control, a node calls a private address only if this setting lists it too.
+        settings.putIfAbsent("PARLEY_HOOKS_NETWORKS", suiteAddress() + "/32");
         settings.putIfAbsent("PARLEY_LOGGING_FILE", "/var/lib/parley/parley.log");
         settings.put("PARLEY_HTTP_STOP_DELAY", "0s"); // Clients of the suite go to another node by themselves.
         settings.putIfAbsent("PARLEY_ZOOKEEPER_SESSION_TIMEOUT", "4s");

@@ -107,7 +107,13 @@ public final class WorkerProgram {
     private Response tick(Instance instance, Json request) {
         print("tick", instance, Map.of("tick", request.get("tick"), "attempt", request.get("attempt")));
         LockSupport.parkNanos(TICK_DURATION.toNanos());
-        return Response.of(write(instance, request.get("node").asText()) ? 200 : 503);
+        String holder = request.get("node").asText();
+        // A process usually moves between two runs, so only work that outlasts its run tests the fence.
+        Thread.startVirtualThread(() -> {
+            LockSupport.parkNanos(TICK_DURATION.toNanos());
+            write(instance, holder);
+        });
+        return Response.of(write(instance, holder) ? 200 : 503);
     }
 
     private Response list(String name) {

@@ -91,11 +91,12 @@ final class ServiceWorkload implements Workload {
         if (!names().stream().allMatch(name -> register(nodes.getFirst(), name, pool.url()))) {
             return false;
         }
-        Polling.require(
-                () -> names().stream()
-                        .noneMatch(name -> pool.events("write", name).isEmpty()),
-                RECOVERED_WITHIN,
-                "the workers did not begin to work for every process");
+        for (String name : names()) {
+            if (!Polling.await(() -> !pool.events("write", name).isEmpty(), RECOVERED_WITHIN)) {
+                Reply status = nodes.getFirst().send("GET", "/v1/processes/" + name);
+                throw new ClusterException("no worker began to work for the process " + status.text());
+            }
+        }
         return true;
     }
 

@@ -25,6 +25,8 @@ import java.util.Set;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Collectors;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,8 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("containers")
 class ProcessUpgradeTest {
 
-    private static final Path RELEASED =
-            Path.of("../http/system-tests/src/test/resources/released/d8884408/classes.jar");
+    private static final Path RELEASED = Path.of("../http/system-tests/src/test/resources/released/d8884408");
     private static final long RELEASED_LEVEL = 14;
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final Map<String, String> SETTINGS = Map.of(
@@ -52,7 +53,8 @@ class ProcessUpgradeTest {
 
     @Test
     void processesKeepWorkingThroughARollingUpgrade(@TempDir Path directory) throws IOException {
-        Path overlay = Files.copy(RELEASED, directory.resolve("overlay.jar"));
+        Path overlay = directory.resolve("overlay.jar");
+        writeJar(overlay, RELEASED.resolve("classes.jar"), RELEASED.resolve("zookeeper.jar"));
         var kind = new Docker.Kind(
                 NodeBuild.IMAGE, 3, 0, TestBed.withDefaults(SETTINGS), false, false, false, Optional.of(overlay));
         try (Cluster cluster = new Docker(kind, directory.resolve("nodes"));
@@ -65,7 +67,7 @@ class ProcessUpgradeTest {
 
             // A running container keeps the file that it has mounted, and gets the empty jar at its next start.
             Files.delete(overlay);
-            new JarOutputStream(Files.newOutputStream(overlay), new Manifest()).close();
+            writeJar(overlay);
             for (Machine node : cluster.machines()) {
                 Polling.require(() -> level(client, node) == RELEASED_LEVEL, TIMEOUT, node.name() + " did not run 1.1");
                 node.stop();
@@ -85,6 +87,23 @@ class ProcessUpgradeTest {
                     .map(run -> run.get("tick"))
                     .toList();
             assertEquals(ticks.stream().distinct().toList(), ticks, "no tick runs twice");
+        }
+    }
+
+    private static void writeJar(Path target, Path... parts) throws IOException {
+        Set<String> written = new HashSet<>(Set.of("META-INF/MANIFEST.MF"));
+        try (var jar = new JarOutputStream(Files.newOutputStream(target), new Manifest())) {
+            jar.setLevel(0);
+            for (Path part : parts) {
+                try (var source = new ZipFile(part.toFile())) {
+                    for (ZipEntry entry : source.stream().toList()) {
+                        if (written.add(entry.getName())) {
+                            jar.putNextEntry(new ZipEntry(entry.getName()));
+                            source.getInputStream(entry).transferTo(jar);
+                        }
+                    }
+                }
+            }
         }
     }
 
