@@ -65,7 +65,8 @@ def table(repetitions: bool) -> list[Step]:
         Step("lint", ALWAYS, "build", "lint", 60, "nice -n 19 .ci/lint/run", needs=("maven",)),
         Step("library-checks", ON_DEMAND, "build", "lint", 15,
              "status=0; for check in http/client-*/check; do nice -n 5 $check || status=1; done; exit $status"),
-        Step("chart", TRIAL, "build", "lint", 15, "nice -n 5 .ci/trials/chart/try", inputs=MANIFESTS),
+        Step("chart", TRIAL, "build", "lint", 15, "nice -n 5 .ci/trials/chart/try",
+             inputs=(*MANIFESTS, "*/released/corrections.txt", "*/released/*/rendered-*", "*/released/Corrections.java")),
 
         # Without --all, this is the README's command, exactly as it stands there.
         Step("tests", ALWAYS, "build", "maven", 35, f"./mvnw verify{exhaustive}", needs=("maven",), has_surefire_reports=True),
