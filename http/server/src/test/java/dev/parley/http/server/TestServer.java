@@ -179,11 +179,6 @@ public final class TestServer implements AutoCloseable {
         return start(withOrigins(origins));
     }
 
-    /** Returns its argument, because {@code listen} already returns a whole server. */
-    public static TestServer of(TestServer server) {
-        return server;
-    }
-
     public static TestServer start(RequestLimits limits) {
         return start(limits, EventWriter.SILENCE_MAX);
     }
