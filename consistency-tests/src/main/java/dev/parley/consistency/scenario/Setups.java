@@ -12,6 +12,7 @@ import dev.parley.consistency.fault.Churn;
 import dev.parley.consistency.fault.DeposeLeader;
 import dev.parley.consistency.fault.Faults;
 import dev.parley.consistency.fault.OldCopy;
+import dev.parley.consistency.fault.ProcessFault;
 import dev.parley.consistency.fault.Signal;
 import dev.parley.consistency.fault.VanishingLeader;
 import dev.parley.consistency.run.Scenario.Setup;
@@ -50,6 +51,17 @@ final class Setups {
     static Setup vanishingLeader(TestBed bed) {
         return Setup.disturbed(
                 bed.secureContainers(3, Map.of()), "vanish-zookeeper", new VanishingLeader(Duration.ZERO));
+    }
+
+    static Setup pausedWorker(TestBed bed) {
+        return Setup.disturbed(
+                bed.nodes(1, Map.of()),
+                "pause-worker",
+                Faults.named("pause-worker").orElseThrow());
+    }
+
+    static Setup killedNode(TestBed bed) {
+        return Setup.disturbed(bed.nodes(3, Map.of()), "kill", new ProcessFault(Signal.KILL, ProcessFault.Targets.ONE));
     }
 
     static Setup stalledLog(TestBed bed) {

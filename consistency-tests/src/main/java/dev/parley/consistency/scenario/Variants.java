@@ -105,6 +105,14 @@ public final class Variants {
                     "writes from replaced singleton instances are accepted",
                     listed("late-instances", "singleton", SHORT, 12, 200, Setups::threeNodes)),
             variant(
+                    "reused-token",
+                    "a callback's successor gets the fencing token of its predecessor",
+                    listed("paused-worker", "callback", Duration.ofSeconds(8), 6, 120, Setups::pausedWorker)),
+            variant(
+                    "forgotten-lease",
+                    "only the memory of one node knows the lease of a callback's worker",
+                    listed("orphaned-workers", "callback", SHORT, 6, 120, Setups::killedNode)),
+            variant(
                     "unflushed-backup",
                     "a backup contains only what was flushed",
                     listed("backup-under-load", "backup", Duration.ofSeconds(8), 6, 150, Setups::oneNode)),
