@@ -2,6 +2,7 @@ package dev.parley.coordination.process;
 
 import dev.parley.store.command.JobCommand;
 import dev.parley.store.view.JobStatus;
+
 /** A cron job's access to its replicated status. Thread-safe. */
 public interface JobLog {
     /** Reads this node's copy of the status, which is cheap enough to poll. */

@@ -1,12 +1,12 @@
 package dev.parley.coordination.process;
 
-import dev.parley.store.view.JobStatus;
-import dev.parley.store.view.Workers;
 import dev.parley.store.command.ProcessSpecification;
 import dev.parley.store.data.MapView;
+import dev.parley.store.view.JobStatus;
 import dev.parley.store.view.Processes;
 import dev.parley.store.view.Processes.Placement;
 import dev.parley.store.view.Processes.Process;
+import dev.parley.store.view.Workers;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -22,7 +22,14 @@ import java.util.Optional;
  * @param job the summary of the runs, if the process is a cron job
  */
 public record ProcessStatus(
-        Process process, State state, Optional<Instance> owner, List<Instance> instances, long revision, Optional<String> pendingReason, List<Workers.Worker> unconfirmedWorkers, Optional<JobStatus> job) {
+        Process process,
+        State state,
+        Optional<Instance> owner,
+        List<Instance> instances,
+        long revision,
+        Optional<String> pendingReason,
+        List<Workers.Worker> unconfirmedWorkers,
+        Optional<JobStatus> job) {
     /** What of several instances names the whole, the first that any of them has. */
     public enum State {
         FAILED,
@@ -69,7 +76,12 @@ public record ProcessStatus(
                 .findFirst();
         long revision = Processes.revision(process, placements);
         State state = stateOf(process, instances);
-        return new ProcessStatus(process, state, owner, instances, revision,
+        return new ProcessStatus(
+                process,
+                state,
+                owner,
+                instances,
+                revision,
                 state == State.PENDING ? Requirements.whyPending(view, process) : Optional.empty(),
                 Workers.unconfirmed(view, process.name()),
                 JobStatus.isJob(process) ? Optional.of(JobStatus.of(view, process.name())) : Optional.empty());
@@ -77,7 +89,10 @@ public record ProcessStatus(
 
     /** The consecutive failures of the instance that the cluster has retried most often. */
     public int failures() {
-        return instances.stream().mapToInt(each -> each.placement().failures()).max().orElse(0);
+        return instances.stream()
+                .mapToInt(each -> each.placement().failures())
+                .max()
+                .orElse(0);
     }
 
     /** Why the process needs attention. The API, the metrics, {@code parley doctor} and the console all follow this verdict. */
@@ -88,17 +103,22 @@ public record ProcessStatus(
     /** Unlike the state, this warning lasts through the cluster's retries, until an instance has recovered. */
     public Optional<String> instanceWarning() {
         return instances.stream()
-                .filter(each -> process.run() && (each.state() == State.FAILED || each.placement().failures() > 0))
+                .filter(each -> process.run()
+                        && (each.state() == State.FAILED || each.placement().failures() > 0))
                 .findFirst()
                 .map(each -> "an instance failed: " + each.placement().lastFailure())
                 .or(() -> pendingReason)
-                .or(() -> unconfirmedWorkers.stream().findFirst().map(worker -> "the replaced worker with token " + worker.token() + " may still be running: " + worker.obstacle()));
+                .or(() -> unconfirmedWorkers.stream()
+                        .findFirst()
+                        .map(worker -> "the replaced worker with token " + worker.token() + " may still be running: "
+                                + worker.obstacle()));
     }
 
     public Optional<String> runWarning() {
         return job.flatMap(JobStatus::lastRun)
                 .filter(run -> process.run() && run.failed())
-                .map(run -> "the last " + (run.failures() == 1 ? "run" : run.failures() + " runs") + " failed: " + run.result());
+                .map(run -> "the last " + (run.failures() == 1 ? "run" : run.failures() + " runs") + " failed: "
+                        + run.result());
     }
 
     private static State stateOf(MapView view, Process process, Placement placement) {

@@ -1,12 +1,13 @@
 package dev.parley.coordination.process;
 
-import dev.parley.store.view.ClusterState;
-import java.util.function.Function;
 import dev.parley.store.command.JobCommand;
-import dev.parley.store.view.JobStatus;
-import java.util.Optional;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.StateView;
+import dev.parley.store.view.ClusterState;
+import dev.parley.store.view.JobStatus;
+import java.util.Optional;
+import java.util.function.Function;
+
 /** Reads and writes the status of jobs through this node's replica. */
 public record ReplicaJobLog(Replica replica) implements JobLog {
     @Override
@@ -17,8 +18,10 @@ public record ReplicaJobLog(Replica replica) implements JobLog {
     @Override
     public Effects.Effect write(Assignment instance, JobCommand.RunRecord record) {
         // Jobs must keep running during an upgrade, while older nodes can apply only the plain record.
-        boolean isUpgrading = read(view -> ClusterState.formatLevel(view) < record.sinceLevel()).orElse(false);
-        return new ReplicaEffects(replica, instance.name(), instance.token()).submit(isUpgrading ? record.put() : record);
+        boolean isUpgrading = read(view -> ClusterState.formatLevel(view) < record.sinceLevel())
+                .orElse(false);
+        return new ReplicaEffects(replica, instance.name(), instance.token())
+                .submit(isUpgrading ? record.put() : record);
     }
 
     private <T> Optional<T> read(Function<StateView, T> reader) {

@@ -1,11 +1,11 @@
 package dev.parley.coordination.plugin;
 
-import dev.parley.coordination.process.Kind;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.coordination.config.ConfigValidator;
+import dev.parley.coordination.process.Kind;
 import dev.parley.coordination.process.TestProcesses;
 import dev.parley.coordination.process.kind.ProcessFactory;
 import dev.parley.store.command.RestartPolicy;

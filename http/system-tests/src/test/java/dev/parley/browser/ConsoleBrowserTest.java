@@ -80,7 +80,14 @@ final class ConsoleBrowserTest {
 
     @BeforeAll
     static void start() {
-        cluster = ParleyProcess.start(directory, Map.of("PARLEY_PROCESSES_COMMANDS", "fail=[\"/bin/false\"]"), "cluster", "--nodes", "3", "--port", Integer.toString(OURS));
+        cluster = ParleyProcess.start(
+                directory,
+                Map.of("PARLEY_PROCESSES_COMMANDS", "fail=[\"/bin/false\"]"),
+                "cluster",
+                "--nodes",
+                "3",
+                "--port",
+                Integer.toString(OURS));
         chromium = new Chromium();
         others = new KvClient();
         cluster.awaitLine(line -> line.equals("ready"));

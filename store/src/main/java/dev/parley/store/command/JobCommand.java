@@ -8,6 +8,7 @@ import dev.parley.store.data.Limits;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+
 /** Requests and records the runs of a job, which is a process of the kind {@code cron}. */
 public sealed interface JobCommand extends Command.ClientCommand {
     String name();
@@ -41,7 +42,8 @@ public sealed interface JobCommand extends Command.ClientCommand {
 
         /** The write of the record alone. */
         default ProcessCommand.PutRecord put() {
-            return new ProcessCommand.PutRecord(name(), id(), Optional.of(json()), "application/json", OptionalLong.of(onlyAt()));
+            return new ProcessCommand.PutRecord(
+                    name(), id(), Optional.of(json()), "application/json", OptionalLong.of(onlyAt()));
         }
     }
 
@@ -66,7 +68,8 @@ public sealed interface JobCommand extends Command.ClientCommand {
 
     /** @param atMillis when the run was due */
     @StoredAs(232)
-    record FinishRun(String name, Key id, Bytes json, long onlyAt, long atMillis, boolean succeeded, String result) implements RunRecord {
+    record FinishRun(String name, Key id, Bytes json, long onlyAt, long atMillis, boolean succeeded, String result)
+            implements RunRecord {
         public FinishRun {
             checkBounds(name, id, json);
             Bounds.text("result", result);

@@ -1,16 +1,16 @@
 package dev.parley.store.state;
 
-import java.time.Duration;
 import dev.parley.store.command.JobCommand;
-import dev.parley.store.view.JobStatus;
-import java.util.Optional;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ProcessSpecification;
-import dev.parley.store.view.Processes;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.view.ClusterEvents.Field;
+import dev.parley.store.view.JobStatus;
 import dev.parley.store.view.JobStatus.LastRun;
+import dev.parley.store.view.Processes;
+import java.time.Duration;
+import java.util.Optional;
 
 /** Maintains the {@link JobStatus} of cron jobs, and publishes the events about their failed runs. */
 final class JobHandler {
@@ -45,7 +45,9 @@ final class JobHandler {
 
     /** An instance that is about to stop would interrupt the run, and after an update it still has the former arguments. */
     private static boolean isWithdrawn(BatchContext run, String name) {
-        return Processes.placement(run.map(), name, run.node()).filter(Processes.Placement::withdrawn).isPresent();
+        return Processes.placement(run.map(), name, run.node())
+                .filter(Processes.Placement::withdrawn)
+                .isPresent();
     }
 
     private static Outcome request(BatchContext run, String name, JobStatus status) {
@@ -73,9 +75,18 @@ final class JobHandler {
             }
         } else if (before == 0 || isReminderDue) {
             notifiedAt = run.atMillis();
-            ProcessHandler.event(run, "process_run_failed", run.node(), finish.name(), failures(failures), new Field("reason", finish.result()));
+            ProcessHandler.event(
+                    run,
+                    "process_run_failed",
+                    run.node(),
+                    finish.name(),
+                    failures(failures),
+                    new Field("reason", finish.result()));
         }
-        save(run, finish.name(), status.withLastRun(new LastRun(finish.atMillis(), finish.result(), failures, notifiedAt)));
+        save(
+                run,
+                finish.name(),
+                status.withLastRun(new LastRun(finish.atMillis(), finish.result(), failures, notifiedAt)));
     }
 
     private static Field failures(long count) {

@@ -1,6 +1,5 @@
 package dev.parley.store.state;
 
-import dev.parley.store.command.JobCommand;
 import dev.parley.store.command.AccessCommand;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Command.ClientCommand;
@@ -12,6 +11,7 @@ import dev.parley.store.command.EtcdFirstRevision;
 import dev.parley.store.command.EtcdGrantLease;
 import dev.parley.store.command.EtcdTransaction;
 import dev.parley.store.command.HookCommand;
+import dev.parley.store.command.JobCommand;
 import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.LeaseCommand;
 import dev.parley.store.command.LedgerCommand;

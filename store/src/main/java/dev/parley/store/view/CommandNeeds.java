@@ -1,6 +1,5 @@
 package dev.parley.store.view;
 
-import dev.parley.store.command.JobCommand;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
@@ -15,6 +14,7 @@ import dev.parley.store.command.EtcdGrantLease;
 import dev.parley.store.command.EtcdTransaction;
 import dev.parley.store.command.HookCommand;
 import dev.parley.store.command.IssuerCommand;
+import dev.parley.store.command.JobCommand;
 import dev.parley.store.command.LeaseCommand;
 import dev.parley.store.command.LedgerCommand;
 import dev.parley.store.command.LockCommand;

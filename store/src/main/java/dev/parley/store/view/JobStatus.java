@@ -4,8 +4,9 @@ import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.MapView;
-import java.util.Optional;
 import dev.parley.store.data.SystemKeys;
+import java.util.Optional;
+
 /**
  * A summary of a cron job's runs. It has no revision, so a run never makes a conditional change of the process fail.
  *
@@ -49,13 +50,18 @@ public record JobStatus(boolean runRequested, long changedAtMillis, Optional<Las
     }
 
     public Bytes encode() {
-        BinaryWriter out = new BinaryWriter(64).flag(runRequested).i64(changedAtMillis).flag(lastRun.isPresent());
-        lastRun.ifPresent(run -> out.i64(run.atMillis()).text(run.result()).i64(run.failures()).i64(run.notifiedAtMillis()));
+        BinaryWriter out =
+                new BinaryWriter(64).flag(runRequested).i64(changedAtMillis).flag(lastRun.isPresent());
+        lastRun.ifPresent(run ->
+                out.i64(run.atMillis()).text(run.result()).i64(run.failures()).i64(run.notifiedAtMillis()));
         return out.toBytes();
     }
 
     private static JobStatus decode(Bytes content) {
         var in = new BinaryReader(content);
-        return new JobStatus(in.flag(), in.i64(), in.flag() ? Optional.of(new LastRun(in.i64(), in.text(), in.i64(), in.i64())) : Optional.empty());
+        return new JobStatus(
+                in.flag(),
+                in.i64(),
+                in.flag() ? Optional.of(new LastRun(in.i64(), in.text(), in.i64(), in.i64())) : Optional.empty());
     }
 }

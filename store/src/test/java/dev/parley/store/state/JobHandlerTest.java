@@ -1,29 +1,31 @@
 package dev.parley.store.state;
 
-import dev.parley.store.data.Bytes;
-import dev.parley.store.view.ClusterEvents;
-import java.time.Duration;
-import dev.parley.store.command.JobCommand;
-import dev.parley.store.view.JobStatus;
-import dev.parley.store.data.Key;
-import java.util.List;
-import dev.parley.store.view.LiveMembers;
-import dev.parley.store.command.LivenessCommand;
-import java.util.Map;
-import java.util.Optional;
-import dev.parley.store.command.Outcome;
-import dev.parley.store.command.PlacementCommand;
-import dev.parley.store.command.ProcessCommand;
-import dev.parley.store.command.ProcessSpecification;
-import dev.parley.store.view.Processes;
-import dev.parley.store.command.RestartPolicy;
-import dev.parley.store.command.Submission;
-import org.junit.jupiter.api.Test;
-import java.util.UUID;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.parley.store.command.JobCommand;
+import dev.parley.store.command.LivenessCommand;
+import dev.parley.store.command.Outcome;
+import dev.parley.store.command.PlacementCommand;
+import dev.parley.store.command.ProcessCommand;
+import dev.parley.store.command.ProcessSpecification;
+import dev.parley.store.command.RestartPolicy;
+import dev.parley.store.command.Submission;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
+import dev.parley.store.view.ClusterEvents;
+import dev.parley.store.view.JobStatus;
+import dev.parley.store.view.LiveMembers;
+import dev.parley.store.view.Processes;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
 final class JobHandlerTest {
     private static final Bytes JSON = Bytes.utf8("{}");
 
@@ -41,11 +43,25 @@ final class JobHandlerTest {
     }
 
     private static ProcessSpecification specification(String arguments) {
-        return new ProcessSpecification("cron", arguments, RestartPolicy.PERMANENT, 5, 10_000, 1, List.of(), false, 1, 1, List.of(), Map.of(), ProcessSpecification.OnLimit.DEFAULT);
+        return new ProcessSpecification(
+                "cron",
+                arguments,
+                RestartPolicy.PERMANENT,
+                5,
+                10_000,
+                1,
+                List.of(),
+                false,
+                1,
+                1,
+                List.of(),
+                Map.of(),
+                ProcessSpecification.OnLimit.DEFAULT);
     }
 
     private Outcome fenced(long fence, JobCommand command) {
-        return script.run(new Submission(command, "", Optional.empty(), List.of(new Submission.Fence(Processes.FENCE, "job", fence))));
+        return script.run(new Submission(
+                command, "", Optional.empty(), List.of(new Submission.Fence(Processes.FENCE, "job", fence))));
     }
 
     private static JobCommand finish(int run, boolean succeeded) {
@@ -63,7 +79,9 @@ final class JobHandlerTest {
     private List<String> events() {
         return ClusterEvents.from(script.map, 0).stream()
                 .filter(event -> event.name().startsWith("process_run_"))
-                .flatMap(event -> event.data().stream().filter(field -> field.name().equals("failures")).map(field -> event.name() + " " + field.value()))
+                .flatMap(event -> event.data().stream()
+                        .filter(field -> field.name().equals("failures"))
+                        .map(field -> event.name() + " " + field.value()))
                 .toList();
     }
 
@@ -79,7 +97,13 @@ final class JobHandlerTest {
         fenced(token, finish(7, true));
         fenced(token, finish(8, false));
 
-        assertEquals(List.of("process_run_failed 1", "process_run_failed 3", "process_run_recovered 4", "process_run_failed 1"), events());
+        assertEquals(
+                List.of(
+                        "process_run_failed 1",
+                        "process_run_failed 3",
+                        "process_run_recovered 4",
+                        "process_run_failed 1"),
+                events());
     }
 
     @Test

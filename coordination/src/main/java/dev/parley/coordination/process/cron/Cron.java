@@ -1,8 +1,7 @@
 package dev.parley.coordination.process.cron;
 
-import dev.parley.coordination.process.JobLog;
-import dev.parley.store.view.JobStatus;
 import dev.parley.coordination.process.Effects;
+import dev.parley.coordination.process.JobLog;
 import dev.parley.coordination.process.Kind.Fault;
 import dev.parley.coordination.process.Kinds;
 import dev.parley.coordination.process.cron.TickPlan.Step;
@@ -11,6 +10,7 @@ import dev.parley.coordination.process.cron.TickRecords.Written;
 import dev.parley.coordination.process.kind.ArgumentReader;
 import dev.parley.coordination.process.kind.PeriodicWork;
 import dev.parley.coordination.process.kind.ProcessFactory;
+import dev.parley.store.view.JobStatus;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -256,7 +256,9 @@ public final class Cron implements ProcessFactory {
         }
 
         private void runClaimed(Recorded claim) {
-            if (claim.tick().attempt() == 1 && !claim.tick().isManual() && plan.isTooLate(claim.tick().at(), now())) {
+            if (claim.tick().attempt() == 1
+                    && !claim.tick().isManual()
+                    && plan.isTooLate(claim.tick().at(), now())) {
                 instance.say("tick " + claim.tick().at() + " was skipped: claiming the run took too long");
                 write(claim.tick().ended(Tick.State.SKIPPED, "claiming the run took too long"), claim.revision());
                 return;

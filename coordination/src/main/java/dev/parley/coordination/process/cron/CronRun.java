@@ -32,6 +32,7 @@ public record CronRun(Instant at, String state, int attempt, int missed, String 
     private static CronRun of(Tick tick) {
         String state =
                 tick.state() == Tick.State.CLAIMED ? "started" : tick.state().text();
-        return new CronRun(tick.at(), state, tick.attempt(), tick.missed(), tick.node(), tick.result(), tick.isManual());
+        return new CronRun(
+                tick.at(), state, tick.attempt(), tick.missed(), tick.node(), tick.result(), tick.isManual());
     }
 }

@@ -126,7 +126,8 @@ record TickPlan(Schedule schedule, Duration catchUp, Unfinished unfinished, int 
         List<Tick> early = over.stream().filter(tick -> isAhead(tick.at(), now)).toList();
         List<Tick> past = over.subList(0, over.size() - early.size());
         // Manual runs must not push out the newest scheduled tick, whose record keeps it from running twice.
-        List<Tick> pinned = newestScheduled(past).filter(tick -> past.getLast().isManual()).stream().toList();
+        List<Tick> pinned = newestScheduled(past).filter(tick -> past.getLast().isManual()).stream()
+                .toList();
         int room = Limits.RECORDS_PER_PROCESS_MAX - 1 - (ticks.size() - over.size()) - pinned.size();
         int pastKept = Math.clamp(room, 0, Math.min(history, past.size()));
         int earlyKept = Math.clamp(room - pastKept, 0, Math.min(history, early.size()));

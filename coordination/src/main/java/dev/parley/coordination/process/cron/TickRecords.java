@@ -1,15 +1,15 @@
 package dev.parley.coordination.process.cron;
 
 import dev.parley.coordination.process.Assignment;
-import dev.parley.store.data.Bytes;
-import dev.parley.store.command.JobCommand;
-import dev.parley.coordination.process.JobLog;
-import dev.parley.store.data.Key;
 import dev.parley.coordination.process.Effects;
 import dev.parley.coordination.process.Effects.Area;
 import dev.parley.coordination.process.Effects.Effect;
 import dev.parley.coordination.process.Effects.Stored;
 import dev.parley.coordination.process.Effects.Write;
+import dev.parley.coordination.process.JobLog;
+import dev.parley.store.command.JobCommand;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -83,7 +83,10 @@ final class TickRecords {
         byte[] json = tick.encoded();
         if (tick.state() != Tick.State.CLAIMED) {
             boolean succeeded = tick.state() == Tick.State.DONE;
-            return jobs.write(assignment, new JobCommand.FinishRun(name, id, Bytes.wrap(json), onlyAt, tick.at().toEpochMilli(), succeeded, tick.result()));
+            return jobs.write(
+                    assignment,
+                    new JobCommand.FinishRun(
+                            name, id, Bytes.wrap(json), onlyAt, tick.at().toEpochMilli(), succeeded, tick.result()));
         }
         return tick.isManual() && tick.attempt() == 1
                 ? jobs.write(assignment, new JobCommand.ClaimRequestedRun(name, id, Bytes.wrap(json)))

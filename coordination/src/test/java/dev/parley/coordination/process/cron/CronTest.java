@@ -1,18 +1,16 @@
 package dev.parley.coordination.process.cron;
 
-import dev.parley.coordination.process.Assignment;
-import dev.parley.coordination.process.Effects;
-import dev.parley.store.command.JobCommand;
-import dev.parley.coordination.process.JobLog;
-import dev.parley.store.view.JobStatus;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.coordination.process.Assignment;
+import dev.parley.coordination.process.Effects;
 import dev.parley.coordination.process.Effects.Area;
 import dev.parley.coordination.process.InstanceExit;
+import dev.parley.coordination.process.JobLog;
 import dev.parley.coordination.process.Kind;
 import dev.parley.coordination.process.Kind.Fault;
 import dev.parley.coordination.process.MemoryEffects;
@@ -26,7 +24,9 @@ import dev.parley.coordination.process.command.AllowedCommand;
 import dev.parley.coordination.process.command.Guarding;
 import dev.parley.coordination.process.command.Programs;
 import dev.parley.coordination.process.kind.InstalledKinds;
+import dev.parley.store.command.JobCommand;
 import dev.parley.store.command.RestartPolicy;
+import dev.parley.store.view.JobStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -306,7 +306,9 @@ class CronTest {
             if (record instanceof JobCommand.ClaimRequestedRun) {
                 job = job.withRunRequested(false);
             }
-            return effects.write(Effects.Write.of(Area.RECORDS, record.id().toString(), record.json().toArray()).onlyAt(record.onlyAt()));
+            return effects.write(Effects.Write.of(
+                            Area.RECORDS, record.id().toString(), record.json().toArray())
+                    .onlyAt(record.onlyAt()));
         }
     }
 
@@ -319,7 +321,9 @@ class CronTest {
         start(7, "");
 
         awaitStates("done", "done", "done");
-        assertEquals(List.of(NOON, NOON.plusSeconds(1), NOON.plusMillis(1_001)), ticks().stream().map(Tick::at).toList());
+        assertEquals(
+                List.of(NOON, NOON.plusSeconds(1), NOON.plusMillis(1_001)),
+                ticks().stream().map(Tick::at).toList());
         assertEquals(2, service.told().size());
     }
 

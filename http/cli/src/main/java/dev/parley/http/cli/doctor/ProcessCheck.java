@@ -1,11 +1,12 @@
 package dev.parley.http.cli.doctor;
 
-import java.util.ArrayList;
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.output.Fields;
-import java.util.function.Function;
-import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+
 /** Finds failing processes and jobs. These are warnings, because the cluster itself works. */
 final class ProcessCheck {
     private static final int NAMED_MAX = 20;
@@ -18,16 +19,22 @@ final class ProcessCheck {
         String path = "/v1/processes?consistency=stale&limit=1000";
         JsonNode page = ask.apply(path);
         while (true) {
-            page.path("items").valueStream().filter(process -> process.has("warning")).map(ProcessCheck::diagnose).forEach(findings::add);
+            page.path("items")
+                    .valueStream()
+                    .filter(process -> process.has("warning"))
+                    .map(ProcessCheck::diagnose)
+                    .forEach(findings::add);
             if (!page.path("more").asBoolean()) {
                 break;
             }
-            page = ask.apply(path + "&after=" + Endpoint.encode(page.path("next").asText()));
+            page = ask.apply(
+                    path + "&after=" + Endpoint.encode(page.path("next").asText()));
         }
         int count = findings.size();
         if (count > NAMED_MAX) {
             findings.subList(NAMED_MAX, count).clear();
-            findings.add(Diagnosis.warning(count + " processes need attention in total", "list them with: parley process ls"));
+            findings.add(Diagnosis.warning(
+                    count + " processes need attention in total", "list them with: parley process ls"));
         }
         return findings;
     }
@@ -36,12 +43,16 @@ final class ProcessCheck {
         String name = Fields.cell(process.path("name"));
         String remedy;
         if (process.has("reason")) {
-            remedy = "start a node that can run the process, or change its specification with: parley process update " + name;
+            remedy = "start a node that can run the process, or change its specification with: parley process update "
+                    + name;
         } else if (process.has("unconfirmed_workers")) {
             remedy = "check that the service has stopped the workers listed by: parley process get " + name;
         } else {
-            boolean isRunningJob = process.has("last_run") && process.path("state").asText().equals("running");
-            remedy = "read its output with: parley process logs " + name + "\nfix the cause, then try again with: parley process " + (isRunningJob ? "run " : "restart ") + name;
+            boolean isRunningJob =
+                    process.has("last_run") && process.path("state").asText().equals("running");
+            remedy = "read its output with: parley process logs " + name
+                    + "\nfix the cause, then try again with: parley process " + (isRunningJob ? "run " : "restart ")
+                    + name;
         }
         return Diagnosis.warning("process " + name + ": " + Fields.cell(process.path("warning")), remedy);
     }

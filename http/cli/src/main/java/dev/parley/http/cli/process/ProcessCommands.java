@@ -1,6 +1,5 @@
 package dev.parley.http.cli.process;
 
-import java.util.function.Function;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
@@ -11,6 +10,7 @@ import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.OneLine;
 import dev.parley.store.data.Texts;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -60,7 +60,15 @@ public final class ProcessCommands {
         @Override
         public void run() {
             Listing processes = Listing.table(
-                    ProcessCommands::line, "name", "kind", "state", "node", "token", "restarts", "last_failure", "warning");
+                    ProcessCommands::line,
+                    "name",
+                    "kind",
+                    "state",
+                    "node",
+                    "token",
+                    "restarts",
+                    "last_failure",
+                    "warning");
             String after = "";
             do {
                 NodeAnswer reply = get("/v1/processes?limit=1000" + after);
@@ -121,7 +129,6 @@ public final class ProcessCommands {
             NodeAnswer reply = post("/v1/singletons", body);
             print(reply, line(reply.json()));
         }
-
     }
 
     /** Read as bytes, because what comes out of a file may begin with a byte order mark. */

@@ -1,18 +1,18 @@
 package dev.parley.http.cli.process;
 
-import dev.parley.http.cli.shared.client.AskingCommand;
-import dev.parley.http.cli.shared.terminal.CommandFailure;
-import java.time.Duration;
-import dev.parley.http.cli.shared.client.Endpoint;
-import dev.parley.http.cli.shared.terminal.ExitCode;
-import dev.parley.http.cli.shared.output.Fields;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.output.Fields;
+import dev.parley.http.cli.shared.output.WaitNotice;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import dev.parley.http.cli.shared.output.WaitNotice;
-import picocli.CommandLine.Command;
 
 /** {@code parley process run}: runs a cron job outside its schedule. */
 @Command(name = "run", description = "Runs a cron job now, or as soon as its current run has ended.")
@@ -50,17 +50,20 @@ final class ProcessRunCommand extends AskingCommand {
                 JsonNode job = get(path).json();
                 boolean isQueued = job.path("run_requested").asBoolean();
                 if (!isQueued) {
-                    JsonNode run = job.path("runs").valueStream()
+                    JsonNode run = job.path("runs")
+                            .valueStream()
                             .filter(each -> each.path("manual").asBoolean() && !earlier.contains(each.path("at")))
                             .findFirst()
-                            .orElseThrow(() -> undetermined("the run was cancelled, or is no longer in the job's history"));
+                            .orElseThrow(
+                                    () -> undetermined("the run was cancelled, or is no longer in the job's history"));
                     if (!run.path("state").asText().equals("started")) {
                         return run;
                     }
                 }
                 String state = job.path("state").asText();
                 if (state.equals("stopped") || state.equals("failed") || job.has("reason")) {
-                    throw undetermined("the job's state is " + state + ", and the run " + (isQueued ? "remains requested" : "was interrupted"));
+                    throw undetermined("the job's state is " + state + ", and the run "
+                            + (isQueued ? "remains requested" : "was interrupted"));
                 }
                 LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             }

@@ -1,24 +1,30 @@
 package dev.parley.http.cli.process;
 
-import dev.parley.http.cli.shared.client.AskingCommand;
-import dev.parley.http.cli.shared.terminal.CommandFailure;
-import dev.parley.http.cli.shared.client.Endpoint;
-import java.util.HashMap;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Map;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import java.nio.charset.StandardCharsets;
-import picocli.CommandLine.Command;
 
 /** {@code parley process update}: reads a specification, merges the changes into it, and writes it back unless it has changed meanwhile. */
-@Command(name = "update", description = "Changes the specification of a process, and restarts the process with it. Fields that you omit keep their values, and null resets a field to its default.")
+@Command(
+        name = "update",
+        description =
+                "Changes the specification of a process, and restarts the process with it. Fields that you omit keep their values, and null resets a field to its default.")
 final class ProcessUpdateCommand extends AskingCommand {
     /** A process's revision also changes whenever one of its instances restarts. */
     private static final int ATTEMPTS_MAX = 10;
 
-    @Option(names = "--spec", paramLabel = "<json>", description = "The fields of the specification to change, as a JSON object.")
+    @Option(
+            names = "--spec",
+            paramLabel = "<json>",
+            description = "The fields of the specification to change, as a JSON object.")
     String specification = "{}";
 
     @Option(names = "--arguments", paramLabel = "<json>", description = "The arguments to change, as a JSON object.")
@@ -44,7 +50,9 @@ final class ProcessUpdateCommand extends AskingCommand {
             Map<String, String> headers = new HashMap<>(JSON);
             headers.put("If-Match", "\"" + process.path("revision").asLong() + "\"");
             try {
-                print(ask("POST", path + ":update", body.toString().getBytes(StandardCharsets.UTF_8), headers), "updated " + name);
+                print(
+                        ask("POST", path + ":update", body.toString().getBytes(StandardCharsets.UTF_8), headers),
+                        "updated " + name);
                 return;
             } catch (CommandFailure failure) {
                 if (failure.status() != 412 || attempt == ATTEMPTS_MAX) {

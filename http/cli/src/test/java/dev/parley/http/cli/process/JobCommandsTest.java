@@ -1,40 +1,40 @@
 package dev.parley.http.cli.process;
 
-import org.junit.jupiter.api.AfterAll;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.BeforeAll;
-import dev.parley.http.cli.help.BuildVersion;
-import dev.parley.http.cli.fixture.BusyMachine;
-import java.io.ByteArrayOutputStream;
-import java.util.concurrent.Callable;
-import dev.parley.http.node.config.ConfigSources;
-import dev.parley.http.cli.shared.client.Endpoint;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.io.InputStream;
-import java.util.List;
-import dev.parley.http.cli.Main;
-import java.util.Map;
-import dev.parley.http.node.config.NodeConfig;
-import dev.parley.http.node.runtime.NodeEnvironment;
-import java.nio.file.Path;
-import java.nio.charset.StandardCharsets;
-import dev.parley.http.cli.shared.terminal.StandardOutput;
-import java.util.stream.Stream;
-import dev.parley.http.cli.shared.terminal.StreamKind;
-import org.junit.jupiter.api.io.TempDir;
-import dev.parley.http.cli.shared.terminal.Terminal;
-import org.junit.jupiter.api.Test;
-import dev.parley.http.TestPorts;
-import java.net.URI;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.parley.http.TestPorts;
+import dev.parley.http.cli.Main;
+import dev.parley.http.cli.fixture.BusyMachine;
+import dev.parley.http.cli.help.BuildVersion;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.terminal.StandardOutput;
+import dev.parley.http.cli.shared.terminal.StreamKind;
+import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.node.Node;
+import dev.parley.http.node.config.ConfigSources;
+import dev.parley.http.node.config.NodeConfig;
+import dev.parley.http.node.runtime.NodeEnvironment;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Follows a failing job, and a broken plug-in, from a real node to the events, the metrics and the commands. */
 final class JobCommandsTest {
@@ -51,7 +51,8 @@ final class JobCommandsTest {
         service = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         service.createContext("/", exchange -> {
             CALLS.incrementAndGet();
-            exchange.sendResponseHeaders(Integer.parseInt(exchange.getRequestURI().getPath().substring(1)), -1);
+            exchange.sendResponseHeaders(
+                    Integer.parseInt(exchange.getRequestURI().getPath().substring(1)), -1);
             exchange.close();
         });
         service.start();
@@ -76,13 +77,22 @@ final class JobCommandsTest {
     /** Returns the exit code, followed by both outputs. Single quotes stand for double quotes, and underscores for spaces in a word. */
     private static String parley(String line) {
         var output = new ByteArrayOutputStream();
-        var terminal = Terminal.of(InputStream.nullInputStream(), StreamKind.OTHER, new StandardOutput(output, StreamKind.OTHER), output, Map.of(Endpoint.VARIABLE, "127.0.0.1:" + PORT));
-        List<String> words = Stream.of(line.split(" ")).map(word -> word.replace('\'', '"').replace('_', ' ')).toList();
-        return Main.run(words, terminal) + " " + output.toString(StandardCharsets.UTF_8).strip();
+        var terminal = Terminal.of(
+                InputStream.nullInputStream(),
+                StreamKind.OTHER,
+                new StandardOutput(output, StreamKind.OTHER),
+                output,
+                Map.of(Endpoint.VARIABLE, "127.0.0.1:" + PORT));
+        List<String> words = Stream.of(line.split(" "))
+                .map(word -> word.replace('\'', '"').replace('_', ' '))
+                .toList();
+        return Main.run(words, terminal) + " "
+                + output.toString(StandardCharsets.UTF_8).strip();
     }
 
     private static String get(String path) throws IOException {
-        try (InputStream in = URI.create("http://127.0.0.1:" + PORT + path).toURL().openStream()) {
+        try (InputStream in =
+                URI.create("http://127.0.0.1:" + PORT + path).toURL().openStream()) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
@@ -97,7 +107,10 @@ final class JobCommandsTest {
     @Test
     void aFailingJobIsReportedEverywhereUntilItIsFixedAndRunAgain() {
         String url = "http://127.0.0.1:" + service.getAddress().getPort();
-        eventually("running", () -> parley("process start invoices cron --arguments {'schedule':'0_0_30_2_*','history':7,'url':'" + url + "/500'}"));
+        eventually(
+                "running",
+                () -> parley("process start invoices cron --arguments {'schedule':'0_0_30_2_*','history':7,'url':'"
+                        + url + "/500'}"));
         for (int run = 0; run < 2; run++) {
             assertEquals("1 parley: the run of invoices failed: status 500", parley("process run invoices --wait"));
         }
@@ -108,7 +121,9 @@ final class JobCommandsTest {
 
         String refusal = parley("process update invoices --arguments {'schedule':'soon'}");
         assertTrue(refusal.contains("/arguments/schedule must be a cron expression"), refusal);
-        assertEquals("0 updated invoices", parley("process update invoices --arguments {'history':null,'url':'" + url + "/200'}"));
+        assertEquals(
+                "0 updated invoices",
+                parley("process update invoices --arguments {'history':null,'url':'" + url + "/200'}"));
         assertEquals("0 the run of invoices succeeded: status 200", parley("process run invoices --wait"));
 
         assertEquals(3, CALLS.get());
@@ -121,10 +136,12 @@ final class JobCommandsTest {
     @Test
     void aProcessThatNoNodeCanRunIsReported() {
         parley("process start homeless heartbeat --arguments {'key':'k'}");
-        assertEquals("0 updated homeless", parley("process update homeless --spec {'placement':{'labels':['gpu=yes']}}"));
+        assertEquals(
+                "0 updated homeless", parley("process update homeless --spec {'placement':{'labels':['gpu=yes']}}"));
 
         eventually("gpu=yes", () -> parley("doctor"));
-        eventually("cannot be moved: node n1 lacks the label gpu=yes", () -> parley("process migrate homeless --to n1"));
+        eventually(
+                "cannot be moved: node n1 lacks the label gpu=yes", () -> parley("process migrate homeless --to n1"));
         eventually("parley_processes_unhealthy 1", () -> get("/metrics"));
     }
 

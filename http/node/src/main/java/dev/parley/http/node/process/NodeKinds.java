@@ -1,9 +1,9 @@
 package dev.parley.http.node.process;
 
-import dev.parley.coordination.process.ReplicaJobLog;
 import dev.parley.coordination.outgoing.OutgoingPost;
 import dev.parley.coordination.process.Kind;
 import dev.parley.coordination.process.Kinds;
+import dev.parley.coordination.process.ReplicaJobLog;
 import dev.parley.coordination.process.callback.CallbackKind;
 import dev.parley.coordination.process.callback.Calls;
 import dev.parley.coordination.process.callback.Hosts;
@@ -43,7 +43,8 @@ final class NodeKinds implements AutoCloseable {
         List<Kind> all = new ArrayList<>(List.of(
                 new CommandKind(config.commands(), programs),
                 callbacks,
-                InstalledKinds.of(new Cron(actions, new ReplicaJobLog(replica), ambient.epochMillis(), ambient.ids()))));
+                InstalledKinds.of(
+                        new Cron(actions, new ReplicaJobLog(replica), ambient.epochMillis(), ambient.ids()))));
         all.addAll(plugins);
         this.kinds = InstalledKinds.with(all);
     }

@@ -275,7 +275,8 @@ public final class Outcomes {
                         ProblemType.NO_SUCH_ROLLOUT,
                         "Roll-out " + rollout + " does not exist, or its record is no longer kept.");
             case Outcome.ProtectionRefused protection -> ProtectionAnswers.problem(protection, asked);
-            case Outcome.ProcessNameTaken(String name) when asked.unconditional() instanceof ProcessCommand.UpdateProcess -> ProcessAnswers.kindDiffers(name);
+            case Outcome.ProcessNameTaken(String name)
+            when asked.unconditional() instanceof ProcessCommand.UpdateProcess -> ProcessAnswers.kindDiffers(name);
             case Outcome.RunRefused run -> ProcessAnswers.problem(run);
             case Outcome.ProcessRefused process -> ProcessAnswers.problem(process);
             case Outcome.HookUnknown(String id) -> Problem.of(ProblemType.NO_SUCH_HOOK, "There is no hook " + id + ".");

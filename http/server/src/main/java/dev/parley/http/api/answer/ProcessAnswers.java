@@ -27,7 +27,11 @@ public final class ProcessAnswers {
     static Problem problem(Outcome.ProcessRefused refused) {
         return switch (refused) {
             case Outcome.ProcessNameTaken(String name) ->
-                Problem.of(ProblemType.NAME_TAKEN, "Another process is registered as " + name + ". To change its specification, use parley process update or POST /v1/processes/" + name + ":update.");
+                Problem.of(
+                        ProblemType.NAME_TAKEN,
+                        "Another process is registered as " + name
+                                + ". To change its specification, use parley process update or POST /v1/processes/"
+                                + name + ":update.");
             case Outcome.ProcessUnknown(String name) -> noSuchProcess(name);
             case Outcome.ProcessImmovable(String name, String why) ->
                 Problem.of(
@@ -37,13 +41,17 @@ public final class ProcessAnswers {
     }
 
     static Problem problem(Outcome.RunRefused refused) {
-        return Problem.of(ProblemType.RUN_REFUSED, refused.isJob()
-                ? "The job " + refused.name() + " is stopped. Restart it first."
-                : "The process " + refused.name() + " is not a cron job. To run it again, restart it.");
+        return Problem.of(
+                ProblemType.RUN_REFUSED,
+                refused.isJob()
+                        ? "The job " + refused.name() + " is stopped. Restart it first."
+                        : "The process " + refused.name() + " is not a cron job. To run it again, restart it.");
     }
 
     static Problem kindDiffers(String name) {
-        return Problem.of(ProblemType.NAME_TAKEN, "The kind of the process " + name + " cannot be changed. Delete the process, and register it again.");
+        return Problem.of(
+                ProblemType.NAME_TAKEN,
+                "The kind of the process " + name + " cannot be changed. Delete the process, and register it again.");
     }
 
     public static Problem noSuchProcess(String name) {

@@ -1,17 +1,17 @@
 package dev.parley.http.api.cluster;
 
+import dev.parley.coordination.process.ProcessStatus;
+import dev.parley.coordination.process.ProcessStatus.State;
+import dev.parley.store.data.MapView;
+import dev.parley.store.replica.Replica;
+import dev.parley.store.view.Processes;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.util.Map;
-import dev.parley.store.data.MapView;
-import io.micrometer.core.instrument.MeterRegistry;
-import dev.parley.coordination.process.ProcessStatus;
-import dev.parley.store.view.Processes;
-import dev.parley.store.replica.Replica;
-import dev.parley.coordination.process.ProcessStatus.State;
-import io.micrometer.core.instrument.Gauge;
 
 /** Counts the cluster's processes. No label names a process, because a reader of the metrics may not be allowed to see it. */
 final class ProcessMeters {
@@ -32,7 +32,8 @@ final class ProcessMeters {
                     .register(registry);
         }
         Gauge.builder("parley.processes.unhealthy", () -> counts.unhealthy())
-                .description("Number of processes that have failed, lack a suitable node, or have a replaced worker that may still be running.")
+                .description(
+                        "Number of processes that have failed, lack a suitable node, or have a replaced worker that may still be running.")
                 .register(registry);
         Gauge.builder("parley.jobs.failing", () -> counts.failingJobs())
                 .description("Number of cron jobs whose last run failed, and which are not stopped.")

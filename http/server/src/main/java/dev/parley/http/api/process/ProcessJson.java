@@ -1,7 +1,5 @@
 package dev.parley.http.api.process;
 
-import dev.parley.store.view.Workers;
-import dev.parley.store.view.JobStatus;
 import dev.parley.coordination.process.ProcessStatus;
 import dev.parley.coordination.process.ProcessStatus.Instance;
 import dev.parley.coordination.process.cron.CronRun;
@@ -9,7 +7,9 @@ import dev.parley.http.message.Durations;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Times;
 import dev.parley.store.command.ProcessSpecification;
+import dev.parley.store.view.JobStatus;
 import dev.parley.store.view.Processes.Placement;
+import dev.parley.store.view.Workers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

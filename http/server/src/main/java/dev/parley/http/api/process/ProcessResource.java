@@ -1,16 +1,12 @@
 package dev.parley.http.api.process;
 
-import dev.parley.store.view.LiveMembers;
-import dev.parley.http.message.ProblemType;
-import dev.parley.coordination.process.Requirements;
-import java.util.function.BiFunction;
-import dev.parley.store.command.JobCommand;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.process.Kind;
 import dev.parley.coordination.process.ProcessStatus;
 import dev.parley.coordination.process.ProcessStatus.State;
 import dev.parley.coordination.process.ProcessWait;
 import dev.parley.coordination.process.ProcessWait.Progress;
+import dev.parley.coordination.process.Requirements;
 import dev.parley.coordination.process.cron.Cron;
 import dev.parley.coordination.process.cron.CronRun;
 import dev.parley.http.api.answer.Outcomes;
@@ -31,9 +27,11 @@ import dev.parley.http.message.JsonReader;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
+import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.command.Command;
+import dev.parley.store.command.JobCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ProcessCommand;
 import dev.parley.store.command.ProcessCommand.SteerProcess.Wish;
@@ -42,6 +40,7 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.MapView;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Result;
+import dev.parley.store.view.LiveMembers;
 import dev.parley.store.view.Processes;
 import dev.parley.store.view.Processes.Process;
 import io.javalin.http.Context;
@@ -49,6 +48,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
 /** {@code /v1/processes} and {@code /v1/singletons}: what is to run, and where it does. Any node answers for all. */
@@ -82,7 +82,10 @@ public final class ProcessResource implements Resource {
                                 RouteRights.named(AccessKind.PROCESS),
                                 AuditClass.CONTROL)
                         .post("migrate the process <name>", ctx -> steer(ctx, Wish.MIGRATE)),
-                Route.conditional("/v1/processes/<name>:update", RouteRights.named(AccessKind.PROCESS), AuditClass.CONTROL)
+                Route.conditional(
+                                "/v1/processes/<name>:update",
+                                RouteRights.named(AccessKind.PROCESS),
+                                AuditClass.CONTROL)
                         .post("update the process <name>", this::update),
                 Route.replicated("/v1/processes/<name>:run", RouteRights.named(AccessKind.PROCESS), AuditClass.CONTROL)
                         .post("request a run of the job <name>", this::run),
@@ -234,9 +237,14 @@ public final class ProcessResource implements Resource {
             try (view) {
                 Optional<String> lack = LiveMembers.find(view, node)
                         .filter(member -> !member.abilities().isEmpty())
-                        .flatMap(member -> Processes.find(view, name).flatMap(process -> Requirements.of(process.specification()).unmetBy(member)));
+                        .flatMap(member -> Processes.find(view, name)
+                                .flatMap(process ->
+                                        Requirements.of(process.specification()).unmetBy(member)));
                 if (lack.isPresent()) {
-                    throw Problem.of(ProblemType.PROCESS_IMMOVABLE, "Process " + name + " cannot be moved: " + lack.get() + ".").header(Answer.REVISION, view.position().revision());
+                    throw Problem.of(
+                                    ProblemType.PROCESS_IMMOVABLE,
+                                    "Process " + name + " cannot be moved: " + lack.get() + ".")
+                            .header(Answer.REVISION, view.position().revision());
                 }
             }
         });

@@ -472,9 +472,13 @@ final class ProcessResourceTest {
 
         assertProblem(409, "name-taken", server.put(path, changed));
         assertProblem(412, "precondition-failed", server.send("POST", path + ":update", changed, "If-Match: \"1\""));
-        assertProblem(404, "no-such-process", server.send("POST", "/v1/processes/mistyped:update", changed, "If-Match: \"1\""));
+        assertProblem(
+                404,
+                "no-such-process",
+                server.send("POST", "/v1/processes/mistyped:update", changed, "If-Match: \"1\""));
         assertEquals(List.of("/arguments/key"), faults(server.post(path + ":update", "{\"kind\":\"heartbeat\"}")));
-        assertTrue(server.post(path + ":update", "{\"kind\":\"crashing\"}").body().contains("The kind of the process"));
+        assertTrue(
+                server.post(path + ":update", "{\"kind\":\"crashing\"}").body().contains("The kind of the process"));
         assertProblem(409, "run-refused", server.post(path + ":run", ""));
         assertEquals(token, server.get(path).json().path("token").asLong());
 
