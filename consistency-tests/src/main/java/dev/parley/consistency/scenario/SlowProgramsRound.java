@@ -28,6 +28,9 @@ final class SlowProgramsRound implements Round {
             + " trap 'trap \"\" TERM; sleep 8; mv $run.unsaved $run.saved; exit 0' TERM;"
             + " : >$run.unsaved; while :; do sleep 60 & wait; done";
 
+    private static final String LIST_KILLED = "cd " + Docker.DATA_DIRECTORY + "; for file in *.unsaved; do"
+            + " run=${file%.*}; [ -d /proc/${run##*.} ] || [ ! -e $file ] || echo $file; done";
+
     static Soak.Start start(TestBed bed) {
         Json command = Json.array(Json.of("/bin/bash"), Json.of("-c"), Json.of(PROGRAM));
         Map<String, String> settings = Map.of(
@@ -75,16 +78,25 @@ final class SlowProgramsRound implements Round {
         if (!ORDERLY_EXITS.contains(exitCode)) {
             context.reportViolation("halted", "Node " + node.name() + " ended with exit code " + exitCode + ".");
         }
-        for (String run : runs(node, "unsaved")) {
-            context.reportViolation(
-                    "unsaved", "A program on " + node.name() + " was killed before it had saved: " + run + ".");
-        }
+        runs(node, "unsaved").forEach(run -> reportUnsaved(context, node, run));
         int saved = runs(node, "saved").size();
         node.onDisk("rm -f saver-*saved");
         context.healed();
         node.start();
         context.awaitReady(node);
         return node.name() + " stopped in " + took.toMillis() + " ms (" + saved + " saved)";
+    }
+
+    /** A node that has already been restarted can lose its programs while another node stops. */
+    @Override
+    public void verify(TestContext context) {
+        for (Machine node : context.cluster().machines()) {
+            node.shell(LIST_KILLED).lines().forEach(run -> reportUnsaved(context, node, run));
+        }
+    }
+
+    private static void reportUnsaved(TestContext context, Machine node, String run) {
+        context.reportViolation("unsaved", "The program " + run + " on " + node.name() + " was killed too early.");
     }
 
     private static List<String> runs(Machine node, String state) {
