@@ -117,8 +117,7 @@ public final class Placer implements AutoCloseable {
 
     private void place(StateView view, long epoch) {
         if (change.isDone()) {
-            // One wait spans many looks. A new one would take all the writes that the replica has forgotten for a
-            // change.
+            // One wait spans many rounds, because a new wait treats writes that the replica has forgotten as changes.
             looked = Optional.empty();
             change = new CompletableFuture<>();
             replica.awaitFirstChange(

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.parley.http.TestPorts;
+import dev.parley.http.etcd.message.AuthenticateRequest;
 import dev.parley.http.etcd.message.DeleteRangeRequest;
 import dev.parley.http.etcd.message.Event;
 import dev.parley.http.etcd.message.LeaderRequest;
@@ -127,18 +128,17 @@ class GrpcHandlerTest {
         server.node().useNewestFormat();
         server.put("/v1/access/users/ann", "{\"roles\":[\"root\"]}");
         assertEquals(204, server.put("/v1/access", "{\"mode\":\"enforce\"}").status());
-        HttpFields headers = HttpFields.build()
-                .put("content-type", "application/grpc")
-                .put("te", "trailers")
-                .put("token", "wrong");
+        AuthenticateRequest guess = AuthenticateRequest.newBuilder()
+                .setName("ann")
+                .setPassword("wrong")
+                .build();
         List<String> ends = new ArrayList<>();
         for (int i = 0; i < 11; i++) {
-            HttpFields end = client.call("etcdserverpb.KV/Range", headers)
-                    .send(RangeRequest.getDefaultInstance())
-                    .end();
+            HttpFields end =
+                    client.call("etcdserverpb.Auth/Authenticate").send(guess).end();
             ends.add(end.get("grpc-status") + " " + end.get("grpc-retry-pushback-ms"));
         }
-        assertEquals("16 null", ends.getFirst());
+        assertEquals("3 null", ends.getFirst());
         assertEquals("8 1000", ends.getLast());
     }
 
