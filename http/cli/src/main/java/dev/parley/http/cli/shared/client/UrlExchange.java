@@ -68,16 +68,22 @@ public final class UrlExchange implements NodeTransport.Exchange {
 
     /**
      * If a server closes the connection without saying so, the JDK pools that connection, and the next request fails on it. {@link #close}
-     * runs in the background, which is too late to prevent that.
+     * runs in the background, which is too late to prevent that. The last announced byte counts as the end, because a parser may not read on.
      */
     private InputStream disconnectingAtEnd(InputStream body) {
         return new FilterInputStream(body) {
+            private final long announced = connection.getContentLengthLong();
+            private long received;
             private boolean ended;
 
             @Override
             public int read(byte[] buffer, int offset, int length) throws IOException {
-                int count = ended ? -1 : super.read(buffer, offset, length);
-                if (count < 0) {
+                if (ended) {
+                    return -1;
+                }
+                int count = super.read(buffer, offset, length);
+                received += count;
+                if (count < 0 || received == announced) {
                     ended = true;
                     connection.disconnect();
                 }
