@@ -57,16 +57,17 @@ def table(repetitions: bool) -> list[Step]:
         Step("gate", ALWAYS, "start", "a", 5, "python3 -B -m unittest discover -s .ci/gate"),
         # Two steps must not download Maven at the same time.
         Step("maven", ON_DEMAND, "start", "b", 15, "./mvnw -B -q validate"),
+        # The libraries' unit tests use timeouts of a few seconds, so they run before the machine gets busy.
+        Step("library-checks", ON_DEMAND, "start", "a", 15,
+             "status=0; for check in http/client-*/check; do $check || status=1; done; exit $status"),
+        Step("chart", TRIAL, "start", "b", 15, ".ci/trials/chart/try",
+             inputs=(*MANIFESTS, "*/released/corrections.txt", "*/released/*/rendered-*", "*/released/Corrections.java")),
 
         # These two lanes use only the processor time that the tests leave, and none of the jars that Maven replaces meanwhile.
         Step("base-image", ON_DEMAND, "build", "tools", 10, BASE_IMAGE),
         Step("kubelet-tools", ON_DEMAND, "build", "tools", 30,
              "nice -n 19 .ci/trials/kubelet/cluster install && nice -n 19 .ci/trials/kubelet/try --prepare", needs=("base-image",)),
         Step("lint", ALWAYS, "build", "lint", 60, "nice -n 19 .ci/lint/run", needs=("maven",)),
-        Step("library-checks", ON_DEMAND, "build", "lint", 15,
-             "status=0; for check in http/client-*/check; do nice -n 5 $check || status=1; done; exit $status"),
-        Step("chart", TRIAL, "build", "lint", 15, "nice -n 5 .ci/trials/chart/try",
-             inputs=(*MANIFESTS, "*/released/corrections.txt", "*/released/*/rendered-*", "*/released/Corrections.java")),
 
         # Without --all, this is the README's command, exactly as it stands there.
         Step("tests", ALWAYS, "build", "maven", 35, f"./mvnw verify{exhaustive}", needs=("maven",), has_surefire_reports=True),

@@ -41,7 +41,8 @@ describe("requests", { concurrency: true }, () => {
   });
 
   for (const [replies, code, outcome] of [
-    [[problem(503, "no-leader")], "unavailable", "not-applied"],
+    // A refusal ends this case, because a deadline could pass during an attempt and leave that attempt in doubt.
+    [[problem(503, "no-leader"), problem(401, "unauthenticated")], "unauthenticated", "not-applied"],
     [[undefined], "unavailable", "unknown"],
     [[problem(504, "unknown-outcome"), problem(503, "no-leader")], "unavailable", "unknown"],
     [["reset", problem(412, "precondition-failed")], "precondition-failed", "not-applied"],
@@ -50,7 +51,8 @@ describe("requests", { concurrency: true }, () => {
   ]) {
     it(`fail with ${code} and ${outcome} after ${replies.map((reply) => reply?.status ?? typeof reply)}`, async (t) => {
       const node = await fakeNode(t, () => replies[Math.min(node.requests.length, replies.length) - 1]);
-      await assert.rejects(clientOf(t, [node], { timeout: 3000 }).keys.put("a", "1"), { code, outcome });
+      const timeout = code === "unavailable" ? 3000 : 60_000;
+      await assert.rejects(clientOf(t, [node], { timeout }).keys.put("a", "1"), { code, outcome });
     });
   }
 
