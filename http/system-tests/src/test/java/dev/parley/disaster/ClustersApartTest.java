@@ -96,6 +96,10 @@ final class ClustersApartTest {
             int each = node;
             ParleyProcess.await("a leader of its own at " + each, () -> members.get(each)
                     .contains(json(each, "/v1/leader").path("leader").asText()));
+            // A node can serve requests before the event of its arrival has been recorded.
+            ParleyProcess.await("the events of its own nodes at " + each, () -> texts(
+                            json(each, "/v1/events?category=cluster"), "node")
+                    .containsAll(members.get(each)));
             JsonNode joined = json(each, "/v1/events?category=cluster").path("events");
             Set<String> named = texts(joined, "node");
             named.removeIf(String::isEmpty);
