@@ -1,9 +1,7 @@
 package dev.parley.http.node.config;
 
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.CodeSource;
 import java.util.Optional;
 
 /** Finds the directory from which a node loads plug-ins. */
@@ -14,12 +12,15 @@ final class PluginSettings {
         return sources.text(Setting.PLUGINS_DIRECTORY).map(Path::of).or(PluginSettings::installed);
     }
 
-    /** The archive, the Debian package and the image all have {@code plugins} next to {@code lib/parley.jar}'s directory. */
+    /**
+     * The archive, the Debian package and the image all have {@code plugins} next to the directory of {@code lib/parley.jar}. A class's code
+     * source cannot locate that jar, because the JVM's start-up cache keeps the path at which the package was built.
+     */
     private static Optional<Path> installed() {
-        return Optional.ofNullable(PluginSettings.class.getProtectionDomain().getCodeSource())
-                .map(CodeSource::getLocation)
-                .filter(url -> url.getProtocol().equals("file") && url.getPath().endsWith("/lib/parley.jar"))
-                .map(url -> Path.of(URI.create(url.toString()).resolve("../plugins")))
+        return Optional.of(Path.of(System.getProperty("java.class.path")).toAbsolutePath())
+                .filter(jar -> jar.endsWith("lib/parley.jar"))
+                .map(Path::getParent)
+                .map(lib -> lib.resolveSibling("plugins"))
                 .filter(Files::isDirectory);
     }
 }
