@@ -2,17 +2,18 @@ package dev.parley.coordination.process.command;
 
 import dev.parley.coordination.process.guard.Guard;
 import dev.parley.coordination.process.guard.OtherUser;
-import java.net.URL;
+import java.io.File;
 import java.nio.file.Path;
-import java.security.CodeSource;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * How guards are run.
@@ -27,7 +28,7 @@ import java.util.function.Supplier;
  */
 public record Guarding(
         Path java,
-        Path classPath,
+        String classPath,
         Supplier<Duration> patience,
         Map<String, String> environment,
         Supplier<UUID> ids,
@@ -51,17 +52,11 @@ public record Guarding(
     public static Guarding byThisProgram(
             Supplier<Duration> patience, Map<String, String> environment, Supplier<UUID> ids) {
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-        // A class has no source when it comes from the JVM's cache and the jar was moved since that was made.
-        Optional<URL> source = Optional.ofNullable(
-                        Guard.class.getProtectionDomain().getCodeSource())
-                .map(CodeSource::getLocation);
-        try {
-            Path classes =
-                    source.isPresent() ? Path.of(source.get().toURI()) : Path.of(System.getProperty("java.class.path"));
-            return new Guarding(java, classes, patience, environment, ids, Optional.empty());
-        } catch (java.net.URISyntaxException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        // With the JVM's start-up cache, a class's code source is the path at which the package was built.
+        String classPath = Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(entry -> Path.of(entry).toAbsolutePath().toString())
+                .collect(Collectors.joining(File.pathSeparator));
+        return new Guarding(java, classPath, patience, environment, ids, Optional.empty());
     }
 
     /** The same for programs of another user, with that user's home instead of what is the node's. */
@@ -77,7 +72,7 @@ public record Guarding(
         List<String> line = new ArrayList<>(List.of("setsid", java.toString()));
         line.addAll(OPTIONS);
         user.ifPresent(other -> line.add("-D" + OtherUser.PROPERTY + "=" + other));
-        line.addAll(List.of("-cp", classPath.toString(), Guard.class.getName(), Long.toString(patience.toMillis())));
+        line.addAll(List.of("-cp", classPath, Guard.class.getName(), Long.toString(patience.toMillis())));
         line.addAll(program);
         return line;
     }
