@@ -104,11 +104,11 @@ def table(repetitions: bool) -> list[Step]:
 
         *suite_and_stalls,
 
-        # These two limit the duration of a failover too. Both mostly wait, so they leave each other enough processor time.
-        Step("kubelet", TRIAL, "failovers", "a", 60, f"{PROGRAM} .ci/trials/kubelet/try{' --all' if repetitions else ''}",
+        # These two limit the duration of a failover too. Pods have priority, so their start would starve the libraries' nodes.
+        Step("kubelet", TRIAL, "alone", "a", 60, f"{PROGRAM} .ci/trials/kubelet/try{' --all' if repetitions else ''}",
              needs=("kubelet-tools", "images", "program"),
              inputs=(*IMAGE_FILES, *MANIFESTS, "docs/examples/orders/*", "docs/guides/containers.md", *packages("http.cli.kubernetes"))),
-        Step("libraries", TRIAL, "failovers", "b", 15, f"{SHORT_LIVED} {PROGRAM} .ci/trials/libraries/try",
+        Step("libraries", TRIAL, "alone", "a", 15, f"{SHORT_LIVED} {PROGRAM} .ci/trials/libraries/try",
              needs=("library-checks", "program"),
              inputs=(*CANARIES, "http/client*", "docs/guides/go.md", "docs/guides/nodejs.md", "docs/guides/python.md")),
 
