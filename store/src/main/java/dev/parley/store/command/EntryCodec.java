@@ -35,7 +35,7 @@ import java.util.zip.CRC32C;
  */
 public final class EntryCodec {
     /** Highest level that this program reads, and writes once the cluster agreed on it. */
-    public static final int FORMAT_LEVEL = 15;
+    public static final int FORMAT_LEVEL = 16;
 
     /**
      * The level that adds secrets, releases that are large or conditional on prefixes, the archive of configuration history, the event
@@ -72,6 +72,9 @@ public final class EntryCodec {
 
     /** The level at which the workers of services are recorded, failed processes are retried, and nodes announce what they can run. */
     public static final int LEVEL_OF_WORKERS = 15;
+
+    /** The level at which most counted limits have reserves, and channels and chat rooms can be deleted. */
+    public static final int LEVEL_OF_RESERVES = 16;
 
     public static final int LOWEST_LEVEL = 1;
 
