@@ -10,8 +10,8 @@ import java.util.Set;
  * Decides whether this node's disk has stalled, and whether the node steps aside. It does no I/O and reads no clock. One thread uses it.
  *
  * <p>A disk has stalled when a call to an essential file exceeds the timeout, when ZooKeeper's unwritten transactions exceed their limit,
- * or when the replica's thread has been blocked for several timeouts. The last signal covers what no timer sees, such as a read of a mapped
- * table.
+ * or when the replica's thread has been blocked for several timeouts. The last signal covers what no timer sees, such as a query of the
+ * free space.
  *
  * <p>A node steps aside by cutting itself off from ZooKeeper. To the other nodes, and to its own components, that looks like a network
  * partition. The code that handles partitions therefore stops the node's processes, moves them, and elects other leaders.

@@ -8,6 +8,7 @@ import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
+import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.ReadableByteChannel;
@@ -34,6 +35,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ExecutorService;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -84,6 +86,16 @@ final class ObservedFiles extends FileSystemProvider {
             beforeWrite.run();
         }
         return new ObservedChannel(real.newFileChannel(unwrap(path), options, attributes));
+    }
+
+    @Override
+    public AsynchronousFileChannel newAsynchronousFileChannel(
+            Path path, Set<? extends OpenOption> options, ExecutorService executor, FileAttribute<?>... attributes)
+            throws IOException {
+        if (options.contains(StandardOpenOption.WRITE)) {
+            throw new UnsupportedOperationException("asynchronous writes are not observed");
+        }
+        return real.newAsynchronousFileChannel(unwrap(path), options, executor, attributes);
     }
 
     @Override

@@ -146,4 +146,9 @@ public enum MemoryBudget {
     public long bytes() {
         return bytes(Runtime.getRuntime().maxMemory());
     }
+
+    /** The limit on the cached blocks of all tables, including the chat's. They are outside the heap, but follow its size too. */
+    public static long blockCacheBytes() {
+        return Math.min(Runtime.getRuntime().maxMemory() / 16, 128L << 20);
+    }
 }

@@ -4,7 +4,6 @@ import dev.parley.store.storage.DamagedTables;
 import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.storage.UnknownFormat;
 import dev.parley.store.table.file.Disk;
-import dev.parley.store.table.file.MappedFile;
 import dev.parley.store.table.file.Table;
 import dev.parley.store.table.file.TableInfo;
 import java.io.IOException;
@@ -101,8 +100,8 @@ final class Catalog {
     }
 
     private static Manifest read(Disk disk) {
-        try (MappedFile file = disk.map(Manifest.FILE)) {
-            return Manifest.decode(file.copy(0, Math.toIntExact(file.sizeBytes())));
+        try {
+            return Manifest.decode(disk.readAll(Manifest.FILE));
         } catch (StoreFailure failure) {
             throw judged(failure);
         }

@@ -88,7 +88,7 @@ final class OpenDirectory {
         merges.collectFinished();
     }
 
-    /** Stops what is under way. Nothing is written here any more; what is mapped can still be read. */
+    /** Stops what is under way. Nothing is written here any more; open tables can still be read. */
     void close() {
         disk.stopWaiting();
         merges.stop();

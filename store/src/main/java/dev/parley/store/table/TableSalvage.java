@@ -4,7 +4,6 @@ import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.table.file.Disk;
 import dev.parley.store.table.file.FileDisk;
 import dev.parley.store.table.file.IntactPages;
-import dev.parley.store.table.file.MappedFile;
 import dev.parley.store.table.file.TableInfo;
 import java.nio.file.Path;
 
@@ -24,8 +23,8 @@ public final class TableSalvage {
     public static int read(Path directory, IntactPages.Visitor visitor) {
         try (Disk disk = FileDisk.open(directory)) {
             Manifest manifest;
-            try (MappedFile file = disk.map(Manifest.FILE)) {
-                manifest = Manifest.decode(file.copy(0, Math.toIntExact(file.sizeBytes())));
+            try {
+                manifest = Manifest.decode(disk.readAll(Manifest.FILE));
             } catch (StoreFailure damaged) {
                 return 1;
             }

@@ -4,7 +4,6 @@ import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.table.file.Disk;
 import dev.parley.store.table.file.FileDigests;
 import dev.parley.store.table.file.FileDisk;
-import dev.parley.store.table.file.MappedFile;
 import dev.parley.store.table.file.TableInfo;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,8 +55,8 @@ public final class TableVerification {
 
     private Report run() {
         Manifest manifest;
-        try (MappedFile file = disk.map(Manifest.FILE)) {
-            manifest = Manifest.decode(file.copy(0, Math.toIntExact(file.sizeBytes())));
+        try {
+            manifest = Manifest.decode(disk.readAll(Manifest.FILE));
         } catch (StoreFailure damaged) {
             return new Report(
                     Optional.empty(), 1, 0, List.of(new Damage(Manifest.FILE, String.valueOf(damaged.getMessage()))));
@@ -82,19 +81,19 @@ public final class TableVerification {
             damage.add(new Damage(name, "is missing"));
             return;
         }
-        try (MappedFile file = disk.map(name)) {
+        try (Disk.Input file = disk.open(name)) {
             if (file.sizeBytes() != sizeBytes) {
                 damage.add(new Damage(name, "is " + file.sizeBytes() + " bytes long, expected " + sizeBytes));
-            } else if (!FileDigests.sha256Of(file).equals(sha256)) {
+            } else if (!FileDigests.sha256Of(file, bytes -> {}).equals(sha256)) {
                 damage.add(new Damage(name, name.equals(table.file()) ? place(file) : NOT_AS_NAMED));
             }
-        } catch (StoreFailure | InternalError unreadable) {
+        } catch (StoreFailure unreadable) {
             damage.add(new Damage(name, "cannot be read: " + unreadable.getMessage()));
         }
     }
 
     /** Which part of a table file whose hash does not fit is to blame. */
-    private static String place(MappedFile file) {
+    private static String place(Disk.Input file) {
         List<Integer> pages = Scrub.damagedPages(file);
         return pages.isEmpty() ? NOT_AS_NAMED : "pages " + pages + " are damaged";
     }

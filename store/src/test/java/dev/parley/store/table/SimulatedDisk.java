@@ -1,8 +1,9 @@
 package dev.parley.store.table;
 
+import dev.parley.store.storage.DamagedTables;
 import dev.parley.store.storage.StoreFailure;
+import dev.parley.store.table.file.BlockCache;
 import dev.parley.store.table.file.Disk;
-import dev.parley.store.table.file.MappedFile;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,7 +14,7 @@ import java.util.TreeMap;
 
 /**
  * A disk in memory that keeps of a crash no more than it must: of what was written since a sync any part, of what
- * happened to names since a sync of the directory any of it. Memory that is unmapped turns to rubbish.
+ * happened to names since a sync of the directory any of it. Open files see later damage, and the cache is tiny.
  */
 public final class SimulatedDisk implements Disk {
     static final class Crash extends RuntimeException {
@@ -23,6 +24,7 @@ public final class SimulatedDisk implements Disk {
     private static final class Inode {
         private byte[] content = {};
         private byte[] synced = {};
+        private int unreadableOffset = -1;
         private final List<Written> unsynced = new ArrayList<>();
     }
 
@@ -34,6 +36,7 @@ public final class SimulatedDisk implements Disk {
     private final Map<String, Inode> files = new TreeMap<>();
     private final Map<String, Inode> durable = new TreeMap<>();
     private final List<Renamed> unsynced = new ArrayList<>();
+    private final BlockCache cache = new BlockCache(32 << 10);
     private long freeBytes = Long.MAX_VALUE;
     private int stepsUntilCrash = Integer.MAX_VALUE;
 
@@ -166,12 +169,9 @@ public final class SimulatedDisk implements Disk {
         return List.copyOf(files.keySet());
     }
 
-    @Override
-    public int read(String file, long offset, ByteBuffer into) {
-        byte[] content = inode(file).content;
-        int length = Math.clamp(content.length - offset, 0, into.remaining());
-        into.put(content, (int) offset, length);
-        return length;
+    /** Every read that includes this byte fails from now on, as with a bad sector. */
+    void makeUnreadable(String file, int offset) {
+        inode(file).unreadableOffset = offset;
     }
 
     void free(long bytes) {
@@ -184,10 +184,44 @@ public final class SimulatedDisk implements Disk {
     }
 
     @Override
-    public MappedFile map(String file) {
-        byte[] content = inode(file).content.clone();
-        List<ByteBuffer> slices = content.length == 0 ? List.of() : List.of(ByteBuffer.wrap(content));
-        return new MappedFile(file, content.length, slices, slice -> Arrays.fill(slice.array(), (byte) 0xDB));
+    public BlockCache cache() {
+        return cache;
+    }
+
+    @Override
+    public Input open(String file) {
+        Inode inode = inode(file);
+        int sizeBytes = inode.content.length;
+        return new Input() {
+            private boolean closed;
+
+            @Override
+            public String name() {
+                return file;
+            }
+
+            @Override
+            public long sizeBytes() {
+                return sizeBytes;
+            }
+
+            @Override
+            public void readFully(long offset, ByteBuffer into) {
+                if (closed) {
+                    throw new AssertionError(file + " was read after it had been closed");
+                }
+                long end = offset + into.remaining();
+                if (end > inode.content.length || (offset <= inode.unreadableOffset && inode.unreadableOffset < end)) {
+                    throw new DamagedTables(file + " cannot be read at offset " + offset);
+                }
+                into.put(inode.content, (int) offset, into.remaining());
+            }
+
+            @Override
+            public void close() {
+                closed = true;
+            }
+        };
     }
 
     @Override

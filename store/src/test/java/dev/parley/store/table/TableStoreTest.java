@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -305,7 +306,7 @@ final class TableStoreTest {
     }
 
     @Test
-    void closingUnmapsAndMayBeRepeated() throws IOException {
+    void closingReleasesTheFilesAndMayBeRepeated() throws IOException {
         TableStore store = open(EAGER);
         put(store, 1, "a", Bytes.utf8("1"));
         flush(store);
@@ -313,15 +314,23 @@ final class TableStoreTest {
         store.close();
         store.close();
         assertEquals(Bytes.utf8("1"), valueAt(view, "a", 1));
-        assertTrue(isMapped());
+        assertTrue(hasOpenFiles());
         view.close();
         view.close();
-        assertFalse(isMapped());
+        assertFalse(hasOpenFiles());
         assertThrows(IllegalStateException.class, store::view);
         assertThrows(IllegalStateException.class, () -> valueAt(view, "a", 1));
     }
 
-    private boolean isMapped() throws IOException {
-        return Files.readString(Path.of("/proc/self/maps")).contains(directory.toString());
+    private boolean hasOpenFiles() throws IOException {
+        try (Stream<Path> descriptors = Files.list(Path.of("/proc/self/fd"))) {
+            return descriptors.anyMatch(descriptor -> {
+                try {
+                    return Files.readSymbolicLink(descriptor).startsWith(directory);
+                } catch (IOException closedMeanwhile) {
+                    return false;
+                }
+            });
+        }
     }
 }

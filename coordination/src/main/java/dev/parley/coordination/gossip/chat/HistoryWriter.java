@@ -92,7 +92,7 @@ final class HistoryWriter implements AutoCloseable {
         }
     }
 
-    /** Only when nobody writes any more: what is read after the tables are unmapped ends the process. */
+    /** Only when nobody writes any more: a read of a closed table would be taken for damage. */
     private void letGo() {
         if (letGo.compareAndSet(false, true)) {
             history.close();

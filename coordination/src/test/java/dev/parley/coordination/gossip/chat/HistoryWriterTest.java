@@ -15,7 +15,7 @@ class HistoryWriterTest {
     @TempDir
     Path directory;
 
-    /** Reading a table that is unmapped does not throw: it ends the process. */
+    /** A read of a closed table would be taken for damage. */
     @Test
     void theFilesStayOpenForAsLongAsTheirOwnerIsBusyWithThem() throws InterruptedException {
         ChatHistory history = ChatHistory.open(directory, ChatConfig.DEFAULT.tables(), UUID::randomUUID);

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 
 /**
  * Tells of most subjects (see {@link EncodedKeys#subjectLength}) that a table does not hold them; never of one that it
- * does hold. About 10 bits each, all in one block of 64 bytes, so that asking costs one cache line of the mapped file.
+ * does hold. About 10 bits each, all in one block of 64 bytes, so that asking costs one small read.
  * How it hashes is part of the format on disk.
  */
 public final class BloomFilter {
@@ -18,12 +18,12 @@ public final class BloomFilter {
     private static final int PROBE_BITS = 9;
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
-    private final MappedFile file;
+    private final ByteSource file;
     private final long offset;
     private final long blocks;
 
     /** Reads {@code words} longs at {@code offset}, a multiple of 64. */
-    BloomFilter(MappedFile file, long offset, int words) {
+    BloomFilter(ByteSource file, long offset, int words) {
         this.file = file;
         this.offset = offset;
         this.blocks = words / WORDS_PER_BLOCK;
@@ -33,10 +33,11 @@ public final class BloomFilter {
         if (blocks == 0) {
             return false;
         }
-        long block = offset + Math.unsignedMultiplyHigh(hash, blocks) * (WORDS_PER_BLOCK * Long.BYTES);
+        int blockBytes = WORDS_PER_BLOCK * Long.BYTES;
+        byte[] block = file.copy(offset + Math.unsignedMultiplyHigh(hash, blocks) * blockBytes, blockBytes);
         long bits = mix(hash);
         for (int probe = 0; probe < PROBES; probe++, bits >>>= PROBE_BITS) {
-            long word = file.longAt(block + ((bits >>> 6) & 7) * Long.BYTES);
+            long word = (long) LONG.get(block, (int) ((bits >>> 6) & 7) * Long.BYTES);
             if ((word & (1L << bits)) == 0) {
                 return false;
             }

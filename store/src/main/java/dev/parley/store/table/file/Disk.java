@@ -1,5 +1,6 @@
 package dev.parley.store.table.file;
 
+import dev.parley.store.storage.DamagedTables;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -27,7 +28,20 @@ public interface Disk extends AutoCloseable {
      *
      * @return the bytes read; 0 at the end of the file
      */
-    int read(String file, long offset, ByteBuffer into);
+    default int read(String file, long offset, ByteBuffer into) {
+        try (Input input = open(file)) {
+            int length = Math.clamp(input.sizeBytes() - offset, 0, into.remaining());
+            input.readFully(offset, into.slice(into.position(), length));
+            into.position(into.position() + length);
+            return length;
+        }
+    }
+
+    default byte[] readAll(String file) {
+        try (Input input = open(file)) {
+            return input.copy(0, Math.toIntExact(input.sizeBytes()));
+        }
+    }
 
     /** What can still be written, in bytes; a guess. */
     long freeBytes();
@@ -35,14 +49,48 @@ public interface Disk extends AutoCloseable {
     /** From now on a full disk is a failure. Until then writes wait for space. */
     default void stopWaiting() {}
 
-    /** The file as it is now; it must not change while mapped. */
-    MappedFile map(String file);
+    /** The file stays readable until it is closed, even if it is renamed or deleted. */
+    Input open(String file);
 
-    /** Nothing but what is mapped can be used any more; what is not done yet never will be. May be called twice. */
+    /** @throws DamagedTables if the file has another size */
+    default Input open(String file, long sizeBytes) {
+        Input input = open(file);
+        if (input.sizeBytes() != sizeBytes) {
+            input.close();
+            throw new DamagedTables(file + ": size is " + input.sizeBytes() + ", expected " + sizeBytes);
+        }
+        return input;
+    }
+
+    /** The cache for the blocks of this directory's tables. */
+    BlockCache cache();
+
+    /** Nothing but open files can be used any more; what is not done yet never will be. May be called twice. */
     @Override
     void close();
 
     boolean isClosed();
+
+    /** A file being read. Its bytes are not verified, and a faulty disk may return different ones each time. */
+    interface Input extends ByteSource, AutoCloseable {
+        String name();
+
+        /** The size at the time of opening. */
+        long sizeBytes();
+
+        /** @throws DamagedTables if the disk reports an error, or the file ends before the buffer is full */
+        void readFully(long offset, ByteBuffer into);
+
+        @Override
+        default byte[] copy(long offset, int length) {
+            byte[] content = new byte[length];
+            readFully(offset, ByteBuffer.wrap(content));
+            return content;
+        }
+
+        @Override
+        void close();
+    }
 
     /** A file being written. */
     interface Output extends AutoCloseable {

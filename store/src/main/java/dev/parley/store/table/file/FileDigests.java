@@ -7,6 +7,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
+import java.util.function.IntConsumer;
 
 /** SHA-256 of whole files: what scrub, transfers and backups compare. */
 public final class FileDigests {
@@ -23,10 +24,14 @@ public final class FileDigests {
         return Sha256.hex(digest);
     }
 
-    public static String sha256Of(MappedFile file) {
+    /** @param afterPart receives the size of each part that was read, and may pause the thread */
+    public static String sha256Of(Disk.Input file, IntConsumer afterPart) {
         MessageDigest digest = Sha256.begin();
-        for (long at = 0; at < file.sizeBytes(); at += MappedFile.SLICE_BYTES) {
-            digest.update(file.sliceAt(at).duplicate().rewind());
+        ByteBuffer part = ByteBuffer.allocate(PageVolume.PAGE_BYTES);
+        for (long at = 0; at < file.sizeBytes(); at += part.capacity()) {
+            file.readFully(at, part.clear().limit((int) Math.min(part.capacity(), file.sizeBytes() - at)));
+            digest.update(part.flip());
+            afterPart.accept(part.limit());
         }
         return Sha256.hex(digest);
     }

@@ -15,10 +15,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.mapdb.volume.CleanerUtil;
 
 /** The real disk: one directory, held under an exclusive lock for as long as this is open. */
 public final class FileDisk implements Disk {
@@ -45,7 +43,7 @@ public final class FileDisk implements Disk {
 
     private final FullDiskWait fullDisk;
 
-    private boolean closed;
+    private volatile boolean closed;
 
     private FileDisk(Path directory, FileChannel lockFile, FileStore room) {
         this.directory = directory;
@@ -126,7 +124,9 @@ public final class FileDisk implements Disk {
 
     @Override
     public synchronized void delete(String file) {
-        requireOpen("delete", file);
+        if (closed) {
+            throw closedFailure("delete", file);
+        }
         try {
             Files.deleteIfExists(directory.resolve(file));
         } catch (IOException e) {
@@ -147,20 +147,6 @@ public final class FileDisk implements Disk {
     }
 
     @Override
-    public int read(String file, long offset, ByteBuffer into) {
-        requireOpen("read", file);
-        try (FileChannel channel = FileChannel.open(directory.resolve(file), StandardOpenOption.READ)) {
-            int before = into.position();
-            for (int read = 0; into.hasRemaining() && read >= 0; ) {
-                read = channel.read(into, offset + into.position() - before);
-            }
-            return into.position() - before;
-        } catch (IOException e) {
-            throw failure("read", file, e);
-        }
-    }
-
-    @Override
     public long freeBytes() {
         try {
             return room.getUsableSpace();
@@ -175,28 +161,23 @@ public final class FileDisk implements Disk {
     }
 
     @Override
-    public synchronized MappedFile map(String file) {
-        requireOpen("map", file);
-        List<ByteBuffer> slices = new ArrayList<>();
-        try (FileChannel channel = FileChannel.open(directory.resolve(file), StandardOpenOption.READ)) {
-            long sizeBytes = channel.size();
-            for (long at = 0; at < sizeBytes; at += MappedFile.SLICE_BYTES) {
-                slices.add(channel.map(
-                        FileChannel.MapMode.READ_ONLY, at, Math.min(MappedFile.SLICE_BYTES, sizeBytes - at)));
+    public Input open(String file) {
+        try {
+            Input input = FileInput.open(directory.resolve(file), calls);
+            // Checked afterwards, because a snapshot may replace the directory while the call waits for the disk.
+            if (closed) {
+                input.close();
+                throw closedFailure("read", file);
             }
-            return new MappedFile(file, sizeBytes, slices, FileDisk::unmap);
+            return input;
         } catch (IOException e) {
-            slices.forEach(FileDisk::unmap);
-            throw failure("map", file, e);
+            throw closed ? closedFailure("read", file) : failure("read", file, e);
         }
     }
 
-    private static void unmap(ByteBuffer slice) {
-        try {
-            CleanerUtil.freeBuffer(slice);
-        } catch (IOException e) {
-            throw new StoreFailure("cannot unmap a table", e);
-        }
+    @Override
+    public BlockCache cache() {
+        return BlockCache.SHARED;
     }
 
     @Override
@@ -206,15 +187,13 @@ public final class FileDisk implements Disk {
     }
 
     @Override
-    public synchronized boolean isClosed() {
+    public boolean isClosed() {
         return closed;
     }
 
     /** Under the name of a directory that is let go another one may stand. */
-    private synchronized void requireOpen(String action, String file) {
-        if (closed) {
-            throw new StoreFailure("cannot " + action + " " + directory.resolve(file) + ": the disk is closed");
-        }
+    private StoreFailure closedFailure(String action, String file) {
+        return new StoreFailure("cannot " + action + " " + directory.resolve(file) + ": the disk is closed");
     }
 
     private StoreFailure failure(String action, String file, IOException cause) {

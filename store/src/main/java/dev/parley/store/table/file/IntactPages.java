@@ -4,8 +4,8 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Version;
 import dev.parley.store.data.VersionCodec;
 import dev.parley.store.storage.StoreFailure;
+import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Optional;
 
 /** Reads what still verifies in a damaged table. Each page has its own checksum and can be read without the others. */
 public final class IntactPages {
@@ -25,28 +25,21 @@ public final class IntactPages {
      * @throws StoreFailure if a file is missing, or the footer with the checksums is damaged
      */
     public static int read(Disk disk, TableInfo info, Visitor visitor) {
-        try (MappedFile file = disk.map(info.file())) {
-            int[] checksums = TableFooter.of(file).pageCrcs(file);
-            var volume = new CheckedVolume(file, checksums);
-            volume.opened();
-            Optional<MappedFile> values = Table.mapValues(disk, info);
-            try {
-                int skipped = 0;
-                for (int page = 0; page < checksums.length; page++) {
-                    skipped += readPage(volume, page, info, values, visitor);
-                }
-                return skipped;
-            } finally {
-                values.ifPresent(MappedFile::close);
+        try (Disk.Input file = disk.open(info.file());
+                var values = new ValueReader(disk, info)) {
+            var pages = new VerifiedFile(file);
+            int skipped = 0;
+            for (int page = 0; page < pages.footer().pages(); page++) {
+                skipped += readPage(pages, page, values, visitor);
             }
+            return skipped;
         }
     }
 
-    private static int readPage(
-            CheckedVolume volume, int page, TableInfo info, Optional<MappedFile> values, Visitor visitor) {
+    private static int readPage(VerifiedFile pages, int page, ValueReader values, Visitor visitor) {
         List<PageSearch.Found> entries;
         try {
-            entries = PageSearch.entriesOf(volume, page);
+            entries = PageSearch.entriesOf(pages.readPage(page, ByteBuffer.allocate(PageVolume.PAGE_BYTES)), page);
         } catch (StoreFailure damaged) {
             return 1;
         }
@@ -58,7 +51,7 @@ public final class IntactPages {
             }
             Bytes content;
             try {
-                content = Bytes.wrap(Table.content(info, values, entry.stored()));
+                content = Bytes.wrap(values.uncachedContent(entry.stored()));
             } catch (StoreFailure damaged) {
                 skipped++;
                 continue;

@@ -27,6 +27,10 @@ abstract class NodeSerializer<A> implements GroupSerializer<A> {
             return part;
         }
 
+        StoredValue value(int index) {
+            return new StoredValue(page, start(index), length(index));
+        }
+
         int start(int index) {
             int first = position + count * END_BYTES;
             return index == 0 ? first : first + end(index - 1);
@@ -125,8 +129,7 @@ abstract class NodeSerializer<A> implements GroupSerializer<A> {
 
         @Override
         public StoredValue valueArrayGet(Object values, int index) {
-            Node node = (Node) values;
-            return new StoredValue(node.page, node.start(index), node.length(index));
+            return ((Node) values).value(index);
         }
 
         @Override

@@ -4,13 +4,15 @@ import dev.parley.store.table.file.NodeSerializer.Node;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Finds a key in the pages of a table. MapDB's own search copies a key out of the page for each one that it compares, and
- * every write begins with a search for what it replaces; this one compares them where they lie. Any thread.
+ * Finds a key in the pages of a table. MapDB's own search reads all eight values of a node, and every write begins with a
+ * search for what it replaces; this one reads only the value that it returns. Any thread.
  *
  * <pre>
  *   page   [header] | 4 count of nodes | 4 where the keys of each node lie | 4 where its values lie, for each
@@ -18,11 +20,11 @@ import java.util.Optional;
  * </pre>
  */
 final class PageSearch {
-    private final CheckedVolume volume;
+    private final ByteSource volume;
     private final KeySerializer keys;
 
     /** @param keys that the table was opened with: it knows the first key of each page */
-    PageSearch(CheckedVolume volume, KeySerializer keys) {
+    PageSearch(ByteSource volume, KeySerializer keys) {
         this.volume = volume;
         this.keys = keys;
     }
@@ -33,18 +35,19 @@ final class PageSearch {
     Optional<Found> ceiling(byte[] key) {
         Page page = page(lastPageUpTo(key));
         int node = page.lastNodeUpTo(key);
-        int index = keys.valueArraySearch(page.keys(node), key);
+        Node nodeKeys = page.keys(node);
+        int index = keys.valueArraySearch(nodeKeys, key);
         if (index < 0) {
             index = -index - 1;
         }
-        if (index < page.keys(node).count()) {
-            return Optional.of(page.entry(node, index));
+        if (index < nodeKeys.count()) {
+            return Optional.of(page.entry(node, nodeKeys, index));
         }
         if (node + 1 < page.nodes) {
-            return Optional.of(page.entry(node + 1, 0));
+            return Optional.of(page.firstEntry(node + 1));
         }
         return page.number + 1 < keys.firstKeys().length
-                ? Optional.of(page(page.number + 1).entry(0, 0))
+                ? Optional.of(page(page.number + 1).firstEntry(0))
                 : Optional.empty();
     }
 
@@ -64,43 +67,39 @@ final class PageSearch {
         return low;
     }
 
-    /** Every entry, in order. */
-    Iterator<Found> all() {
+    /** Reads every entry in order, without the cache. A value is valid until the next entry is requested. */
+    static Iterator<Found> all(VerifiedFile file) {
         return new Iterator<>() {
-            private Page page = page(0);
-            private int node;
-            private int index;
+            private final ByteBuffer buffer = ByteBuffer.allocate(PageVolume.PAGE_BYTES);
+            private Iterator<Found> entries = Collections.emptyIterator();
+            private int nextPage;
 
             @Override
             public boolean hasNext() {
-                return node < page.nodes || page.number + 1 < keys.firstKeys().length;
+                return entries.hasNext() || nextPage < file.footer().pages();
             }
 
             @Override
             public Found next() {
-                if (node == page.nodes) {
-                    page = page(page.number + 1);
-                    node = 0;
+                if (!entries.hasNext()) {
+                    entries =
+                            entriesOf(file.readPage(nextPage, buffer), nextPage).iterator();
+                    nextPage++;
                 }
-                Found found = page.entry(node, index);
-                if (++index == page.keys(node).count()) {
-                    node++;
-                    index = 0;
-                }
-                return found;
+                return entries.next();
             }
         };
     }
 
     /**
      * Finds the pages whose first node holds a deletion marker. This does not verify the pages, which would read the whole table. The first
-     * keys have their own checksum, so damage cannot produce a wrong key.
+     * keys have their own checksum, so damage can only make a sweep begin at other keys, and the sweep reads verified blocks.
      */
-    List<DeletionPage> deletionPages(MappedFile file) {
+    List<DeletionPage> deletionPages(ByteSource unverified) {
         byte[][] firstKeys = keys.firstKeys();
         List<DeletionPage> found = new ArrayList<>();
         for (int number = 0; number < firstKeys.length && firstKeys[number][0] == EncodedKeys.VERSION; number++) {
-            var page = new Page(file.sliceAt(offsetOf(number)), number);
+            var page = new Page(unverified, number);
             if (page.hasDeletion(0)) {
                 found.add(new DeletionPage(number, firstKeys[number], page.nodes));
             }
@@ -129,29 +128,36 @@ final class PageSearch {
         return new Page(volume, number);
     }
 
+    /** Where a page has its count of nodes, which the places of the nodes follow. */
+    private static int directoryOf(int page) {
+        return page == 0 ? PageVolume.HEADER_BYTES : 0;
+    }
+
+    /** A page of which only the necessary parts are read. */
     private static final class Page {
+        private final ByteSource file;
         private final int number;
-        private final ByteBuffer bytes;
-
-        /** Of the page, in the buffer. */
-        private final int begin;
-
-        /** Of the places of the nodes' keys. */
-        private final int places;
-
         private final int nodes;
 
-        Page(CheckedVolume volume, int number) {
-            this(volume.sliceAt(offsetOf(number)), number);
+        Page(ByteSource file, int number) {
+            this.file = file;
+            this.number = number;
+            this.nodes = read(directoryOf(number), Integer.BYTES).getInt(0);
         }
 
-        Page(ByteBuffer slice, int number) {
-            this.number = number;
-            bytes = slice;
-            begin = MappedFile.positionIn(offsetOf(number));
-            int start = begin + (number == 0 ? PageVolume.HEADER_BYTES : 0);
-            places = start + Integer.BYTES;
-            nodes = bytes.getInt(start);
+        private ByteBuffer read(int position, int length) {
+            Objects.checkFromIndexSize(position, length, PageVolume.PAGE_BYTES);
+            return file.buffer(offsetOf(number) + position, length);
+        }
+
+        /** The start and the end of a part of the page. The keys of all nodes come first, and then their values. */
+        private ByteBuffer boundsOf(int part) {
+            return read(directoryOf(number) + (1 + part) * Integer.BYTES, 2 * Integer.BYTES);
+        }
+
+        private ByteBuffer readPart(int part) {
+            ByteBuffer bounds = boundsOf(part);
+            return read(bounds.getInt(0), bounds.getInt(Integer.BYTES) - bounds.getInt(0));
         }
 
         /** 0 when even its first key is above. */
@@ -170,9 +176,11 @@ final class PageSearch {
         }
 
         boolean hasDeletion(int node) {
-            for (int index = 0; index < keys(node).count(); index++) {
-                Found entry = entry(node, index);
-                if (entry.key()[0] == EncodedKeys.VERSION && entry.stored().isTombstone()) {
+            Node keys = keys(node);
+            var values = new Node(readPart(nodes + node), 0, keys.count());
+            for (int index = 0; index < keys.count(); index++) {
+                if (keys.copy(index)[0] == EncodedKeys.VERSION
+                        && values.value(index).isTombstone()) {
                     return true;
                 }
             }
@@ -180,23 +188,31 @@ final class PageSearch {
         }
 
         Node keys(int node) {
-            return Node.ofKeys(bytes, begin + bytes.getInt(places + node * Integer.BYTES));
+            return Node.ofKeys(readPart(node), 0);
         }
 
-        Found entry(int node, int index) {
-            Node keys = keys(node);
-            Node values = new Node(bytes, begin + bytes.getInt(places + (nodes + node) * Integer.BYTES), keys.count());
-            return new Found(keys.copy(index), new StoredValue(bytes, values.start(index), values.length(index)));
+        Found firstEntry(int node) {
+            return entry(node, keys(node), 0);
+        }
+
+        Found entry(int node, Node keys, int index) {
+            int values = boundsOf(nodes + node).getInt(0);
+            var ends = new Node(read(values, keys.count() * Short.BYTES), 0, keys.count());
+            int length = ends.length(index);
+            return new Found(keys.copy(index), new StoredValue(read(values + ends.start(index), length), 0, length));
         }
     }
 
     /** The entries of one page, in order. This needs nothing from any other page. */
-    static List<Found> entriesOf(CheckedVolume volume, int number) {
-        var page = new Page(volume, number);
-        List<Found> entries = new ArrayList<>();
-        for (int node = 0; node < page.nodes; node++) {
-            for (int index = 0; index < page.keys(node).count(); index++) {
-                entries.add(page.entry(node, index));
+    static List<Found> entriesOf(ByteBuffer page, int number) {
+        int nodes = page.getInt(directoryOf(number));
+        int places = directoryOf(number) + Integer.BYTES;
+        List<Found> entries = new ArrayList<>(nodes * PageWriter.NODE_ENTRIES);
+        for (int node = 0; node < nodes; node++) {
+            Node keys = Node.ofKeys(page, page.getInt(places + node * Integer.BYTES));
+            var values = new Node(page, page.getInt(places + (nodes + node) * Integer.BYTES), keys.count());
+            for (int index = 0; index < keys.count(); index++) {
+                entries.add(new Found(keys.copy(index), values.value(index)));
             }
         }
         return entries;

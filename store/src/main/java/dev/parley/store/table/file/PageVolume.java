@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import org.mapdb.DataInput2;
 import org.mapdb.volume.Volume;
 
-/** What a table's volume never does. Pages are 64 KiB; a table is written from front to back and never changed. */
-public abstract class PageVolume extends Volume {
+/** MapDB's access to a table. Pages are 64 KiB; a table is written from front to back and never changed. */
+public abstract class PageVolume extends Volume implements ByteSource {
     public static final int PAGE_SHIFT = 16;
     public static final int PAGE_BYTES = 1 << PAGE_SHIFT;
 
@@ -85,7 +85,25 @@ public abstract class PageVolume extends Volume {
     }
 
     @Override
-    public abstract DataInput2 getDataInput(long offset, int size);
+    public long getLong(long offset) {
+        return buffer(offset, Long.BYTES).getLong(0);
+    }
+
+    @Override
+    public int getInt(long offset) {
+        return buffer(offset, Integer.BYTES).getInt(0);
+    }
+
+    @Override
+    public byte getByte(long offset) {
+        return copy(offset, 1)[0];
+    }
+
+    @Override
+    public DataInput2 getDataInput(long offset, int size) {
+        int restOfPage = PAGE_BYTES - (int) (offset % PAGE_BYTES);
+        return new DataInput2.ByteBuffer(buffer(offset, Math.min(size, restOfPage)), 0);
+    }
 
     private static UnsupportedOperationException unused() {
         return new UnsupportedOperationException("a table is written once, page by page, and then only read");

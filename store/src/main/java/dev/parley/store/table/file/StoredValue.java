@@ -4,7 +4,7 @@ import dev.parley.store.data.VersionCodec;
 import java.nio.ByteBuffer;
 
 /**
- * A stored value where it lies in a table: valid while the table is held.
+ * A stored value, in bytes that were read from a table's page.
  *
  * <pre>
  *   00 content                            the content itself

@@ -3,7 +3,6 @@ package dev.parley.store.table.file;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.RevisionRecord;
 import dev.parley.store.data.Version;
-import dev.parley.store.data.VersionCodec;
 import dev.parley.store.storage.DamagedTables;
 import dev.parley.store.storage.StoreFailure;
 import java.util.Arrays;
@@ -16,17 +15,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.mapdb.SortedTableMap;
 
 /**
- * An immutable table on disk, mapped. Any thread that holds it may read. When the last holder lets go, it is unmapped.
+ * An immutable table on disk. Any thread that holds it may read. When the last holder lets go, its files are closed.
  */
 public final class Table implements Layer {
     private final TableInfo info;
-    private final MappedFile file;
-    private final Optional<MappedFile> values;
+    private final Disk.Input file;
+    private final VerifiedFile verified;
+    private final BlockCache.CachedFile blocks;
+    private final ValueReader values;
     private final SortedTableMap<byte[], Object> entries;
     private final PageSearch search;
     private final BloomFilter filter;
@@ -40,70 +40,41 @@ public final class Table implements Layer {
     private final AtomicInteger holders = new AtomicInteger(1);
     private final AtomicReference<Optional<Consumer<TableInfo>>> whenUnused = new AtomicReference<>(Optional.empty());
 
-    private Table(
-            TableInfo info,
-            MappedFile file,
-            Optional<MappedFile> values,
-            SortedTableMap<byte[], Object> entries,
-            PageSearch search,
-            BloomFilter filter,
-            byte[] lastVersion) {
+    private Table(Disk disk, TableInfo info, Disk.Input file) {
         this.info = info;
         this.file = file;
-        this.values = values;
-        this.entries = entries;
-        this.search = search;
-        this.filter = filter;
-        this.lastVersion = lastVersion;
+        this.verified = new VerifiedFile(file);
+        TableFooter footer = verified.footer();
+        expect(info.file(), "the entry count", info.entries(), footer.entries());
+        expect(info.file(), "the size of the values", info.valuesBytes(), footer.valuesBytes());
+        this.blocks = disk.cache().open(footer.offset(), verified::readBlock);
+        var volume = new CheckedVolume(blocks, file, footer.filterOffset());
+        var keys = new KeySerializer();
+        this.entries = SortedTableMap.open(volume, keys, new NodeSerializer.Values());
+        volume.opened();
+        expect(info.file(), "the checksum of the first keys", footer.firstKeysCrc(), keys.crcOfFirstKeys());
+        this.search = new PageSearch(blocks, keys);
+        this.filter = new BloomFilter(blocks, footer.filterOffset(), footer.filterWords());
+        Map.Entry<byte[], Object> last = entries.lowerEntry(new byte[] {EncodedKeys.REVISION});
+        this.lastVersion = last == null ? new byte[0] : last.getKey();
+        // Last, because nobody would close the value file if something failed after it.
+        this.values = new ValueReader(disk, info);
     }
 
     /** Held once, by the caller. @throws StoreFailure when it is not the table that {@code info} describes */
     public static Table open(Disk disk, TableInfo info) {
-        MappedFile file = disk.map(info.file());
+        Disk.Input file = disk.open(info.file(), info.sizeBytes());
         try {
-            return open(disk, info, file);
-        } catch (StoreFailure damaged) {
+            return new Table(disk, info, file);
+        } catch (RuntimeException failure) {
             file.close();
-            throw damaged;
-        } catch (RuntimeException | InternalError damaged) {
-            file.close();
-            throw new StoreFailure(info.file() + " is damaged", damaged);
+            throw failure instanceof StoreFailure ? failure : new DamagedTables(info.file() + " is damaged", failure);
         }
-    }
-
-    private static Table open(Disk disk, TableInfo info, MappedFile file) {
-        expect(info.file(), "size", info.sizeBytes(), file.sizeBytes());
-        TableFooter footer = TableFooter.of(file);
-        expect(info.file(), "the entry count", info.entries(), footer.entries());
-        expect(info.file(), "the size of the values", info.valuesBytes(), footer.valuesBytes());
-        CheckedVolume volume = new CheckedVolume(file, footer.pageCrcs(file));
-        KeySerializer keys = new KeySerializer();
-        SortedTableMap<byte[], Object> entries = SortedTableMap.open(volume, keys, new NodeSerializer.Values());
-        volume.opened();
-        expect(info.file(), "the checksum of the first keys", footer.firstKeysCrc(), keys.crcOfFirstKeys());
-        BloomFilter filter = new BloomFilter(file, footer.filterOffset(), footer.filterWords());
-        Map.Entry<byte[], Object> last = entries.lowerEntry(new byte[] {EncodedKeys.REVISION});
-        byte[] lastVersion = last == null ? new byte[0] : last.getKey();
-        // Last, because nobody would close the value file if something failed after it.
-        Optional<MappedFile> values = mapValues(disk, info);
-        return new Table(info, file, values, entries, new PageSearch(volume, keys), filter, lastVersion);
-    }
-
-    static Optional<MappedFile> mapValues(Disk disk, TableInfo info) {
-        if (!info.hasValues()) {
-            return Optional.empty();
-        }
-        MappedFile values = disk.map(info.valuesFile());
-        if (values.sizeBytes() != info.valuesBytes()) {
-            values.close();
-            expect(info.valuesFile(), "size", info.valuesBytes(), values.sizeBytes());
-        }
-        return Optional.of(values);
     }
 
     private static void expect(String file, String what, long expected, long found) {
         if (expected != found) {
-            throw new StoreFailure(file + ": " + what + " is " + found + ", expected " + expected);
+            throw new DamagedTables(file + ": " + what + " is " + found + ", expected " + expected);
         }
     }
 
@@ -120,7 +91,8 @@ public final class Table implements Layer {
     public void release() {
         if (holders.decrementAndGet() == 0) {
             file.close();
-            values.ifPresent(MappedFile::close);
+            blocks.close();
+            values.close();
             whenUnused.get().ifPresent(then -> then.accept(info));
         }
     }
@@ -175,7 +147,7 @@ public final class Table implements Layer {
             return Optional.empty();
         }
         return read(() -> Optional.ofNullable(entries.get(EncodedKeys.revision(revision)))
-                .map(stored -> RevisionRecord.decode(revision, Bytes.wrap(content((StoredValue) stored)))));
+                .map(stored -> RevisionRecord.decode(revision, Bytes.wrap(values.content((StoredValue) stored)))));
     }
 
     @Override
@@ -208,9 +180,9 @@ public final class Table implements Layer {
         };
     }
 
-    /** Everything, in order, for a merge. */
+    /** Everything, in order, for a merge. It bypasses the cache, and a value is valid until the next entry is requested. */
     public Iterator<Map.Entry<byte[], StoredValue>> all() {
-        Iterator<PageSearch.Found> all = read(search::all);
+        Iterator<PageSearch.Found> all = PageSearch.all(verified);
         return new Iterator<>() {
             @Override
             public boolean hasNext() {
@@ -230,63 +202,28 @@ public final class Table implements Layer {
         return filter.mayHold(hash);
     }
 
-    /** What was stored, from wherever it lies, verified. @throws DamagedTables when it is not what was written */
+    /** What was stored, verified and without the cache. @throws DamagedTables when it is not what was written */
     byte[] content(StoredValue stored) {
-        return read(() -> content(info, values, stored));
-    }
-
-    static byte[] content(TableInfo info, Optional<MappedFile> values, StoredValue stored) {
-        if (stored.kind() != StoredValue.SPILLED) {
-            return stored.inlineContent();
-        }
-        byte[] content = valueFile(info, values).copy(stored.spilledOffset(), stored.spilledLength());
-        verify(info, stored, content);
-        return content;
-    }
-
-    private static MappedFile valueFile(TableInfo info, Optional<MappedFile> values) {
-        return values.orElseThrow(() -> new StoreFailure(info.file() + " has no value file"));
-    }
-
-    private static void verify(TableInfo info, StoredValue spilled, byte[]... parts) {
-        CRC32C crc = new CRC32C();
-        for (byte[] part : parts) {
-            crc.update(part);
-        }
-        if ((int) crc.getValue() != spilled.spilledCrc()) {
-            throw new StoreFailure(
-                    info.valuesFile() + ": the value at offset " + spilled.spilledOffset() + " is damaged");
-        }
+        return read(() -> values.uncachedContent(stored));
     }
 
     private Version decodeVersion(byte[] key, StoredValue stored) {
-        long revision = EncodedKeys.revisionOf(key);
-        if (stored.kind() != StoredValue.SPILLED) {
-            return VersionCodec.decode(revision, Bytes.wrap(stored.inlineContent()));
-        }
-        // Reading the head separately saves a second copy of a large value.
-        MappedFile spilled = valueFile(info, values);
-        byte[] head = spilled.copy(stored.spilledOffset(), VersionCodec.HEAD_BYTES);
-        byte[] rest = spilled.copy(stored.spilledOffset() + head.length, stored.spilledLength() - head.length);
-        verify(info, stored, head, rest);
-        return VersionCodec.decode(revision, Bytes.wrap(head), Bytes.wrap(rest));
+        return values.version(EncodedKeys.revisionOf(key), stored);
     }
 
     private CellState decodeCell(StoredValue stored) {
         return stored.kind() == StoredValue.REMOVED
                 ? new CellState.Removed()
-                : new CellState.Present(Bytes.wrap(content(stored)));
+                : new CellState.Present(Bytes.wrap(values.content(stored)));
     }
 
-    /** Pages are verified before they are looked at, so what fails here is damage that hit memory, or a bug. */
+    /** Pages are verified before they are looked at, so any other failure is damage that hit memory, or a bug. */
     private <T> T read(Supplier<T> reading) {
         try {
             return reading.get();
         } catch (DamagedTables known) {
             throw known;
-        } catch (StoreFailure failure) {
-            throw new DamagedTables(failure.getMessage(), failure);
-        } catch (RuntimeException | InternalError failure) {
+        } catch (RuntimeException failure) {
             throw new DamagedTables(info.file() + " cannot be read", failure);
         }
     }

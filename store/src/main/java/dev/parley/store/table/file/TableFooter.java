@@ -1,6 +1,6 @@
 package dev.parley.store.table.file;
 
-import dev.parley.store.storage.StoreFailure;
+import dev.parley.store.storage.DamagedTables;
 import dev.parley.store.storage.UnknownFormat;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
@@ -43,10 +43,6 @@ public record TableFooter(
         return checksumsOffset() + (long) pages * Integer.BYTES;
     }
 
-    int indexBytes() {
-        return Math.toIntExact(offset() - filterOffset());
-    }
-
     ByteBuffer encode() {
         ByteBuffer out = ByteBuffer.allocate(BYTES);
         out.putLong(MAGIC)
@@ -62,14 +58,14 @@ public record TableFooter(
         return out.putInt(crc(out.array())).flip();
     }
 
-    /** Of a table file. @throws StoreFailure when it does not verify */
-    public static TableFooter of(MappedFile file) {
+    /** Of a table file. @throws DamagedTables when it does not verify */
+    public static TableFooter of(Disk.Input file) {
         if (file.sizeBytes() < BYTES) {
-            throw new StoreFailure(file.name() + " is too short to be a table: " + file.sizeBytes() + " bytes");
+            throw new DamagedTables(file.name() + " is too short to be a table: " + file.sizeBytes() + " bytes");
         }
         ByteBuffer in = ByteBuffer.wrap(file.copy(file.sizeBytes() - BYTES, BYTES));
         if (in.getInt(BYTES - Integer.BYTES) != crc(in.array())) {
-            throw new StoreFailure(file.name() + ": the footer is damaged");
+            throw new DamagedTables(file.name() + ": the footer is damaged");
         }
         if (in.getLong() != MAGIC) {
             throw new UnknownFormat(file.name() + " has a format that this version of Parley cannot read");
@@ -85,24 +81,14 @@ public record TableFooter(
                 in.getLong(),
                 in.getLong());
         if (footer.pages < 0 || footer.filterWords < 0) {
-            throw new StoreFailure(file.name() + ": the footer has invalid sizes: " + footer.pages + " pages and "
+            throw new DamagedTables(file.name() + ": the footer has invalid sizes: " + footer.pages + " pages and "
                     + footer.filterWords + " Bloom filter words");
         }
         if (footer.offset() + BYTES != file.sizeBytes()) {
-            throw new StoreFailure(
+            throw new DamagedTables(
                     file.name() + " is " + file.sizeBytes() + " bytes long, expected " + (footer.offset() + BYTES));
         }
-        if (file.crc32c(footer.filterOffset(), footer.indexBytes()) != footer.indexCrc) {
-            throw new StoreFailure(file.name() + ": the Bloom filter or the page checksums are damaged");
-        }
         return footer;
-    }
-
-    public int[] pageCrcs(MappedFile file) {
-        ByteBuffer checksums = ByteBuffer.wrap(file.copy(checksumsOffset(), pages * Integer.BYTES));
-        int[] crcs = new int[pages];
-        checksums.asIntBuffer().get(crcs);
-        return crcs;
     }
 
     private static int crc(byte[] encoded) {

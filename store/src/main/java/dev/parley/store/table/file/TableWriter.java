@@ -143,15 +143,16 @@ public final class TableWriter implements AutoCloseable {
 
     /** The hash is of what the file really holds, and that is compared with what was meant once. */
     private TableInfo readBack(String valuesSha256) {
-        try (MappedFile file = disk.map(named.file())) {
-            TableFooter footer = TableFooter.of(file);
-            CheckedVolume written = new CheckedVolume(file, footer.pageCrcs(file));
-            written.opened();
+        try (Disk.Input file = disk.open(named.file())) {
+            var written = new VerifiedFile(file);
+            TableFooter footer = written.footer();
             MessageDigest digest = Sha256.begin();
+            ByteBuffer page = ByteBuffer.allocate(PageVolume.PAGE_BYTES);
             for (long at = 0; at < file.sizeBytes(); at += PageVolume.PAGE_BYTES) {
-                ByteBuffer slice = at < written.length() ? written.sliceAt(at) : file.sliceAt(at);
-                digest.update(slice.slice(
-                        MappedFile.positionIn(at), (int) Math.min(PageVolume.PAGE_BYTES, file.sizeBytes() - at)));
+                digest.update(
+                        at < footer.filterOffset()
+                                ? written.readPage((int) (at / PageVolume.PAGE_BYTES), page)
+                                : file.buffer(at, (int) Math.min(PageVolume.PAGE_BYTES, file.sizeBytes() - at)));
                 afterPage.run();
             }
             return new TableInfo(

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ final class BloomFilterTest {
         }
         ByteBuffer words = ByteBuffer.allocate(builder.words() * Long.BYTES);
         builder.writeTo(words::put);
-        MappedFile file = new MappedFile("filter", words.capacity(), List.of(words), slice -> {});
+        ByteSource file = (offset, length) -> Arrays.copyOfRange(words.array(), (int) offset, (int) offset + length);
         return new BloomFilter(file, 0, builder.words());
     }
 
@@ -61,7 +62,7 @@ final class BloomFilterTest {
     @Test
     void anEmptyFilterDeniesEverything() {
         assertFalse(filter(0).mayHold(hash("held/", 0)));
-        assertFalse(new BloomFilter(new MappedFile("none", 0, List.of(), slice -> {}), 0, 0).mayHold(1));
+        assertFalse(new BloomFilter((offset, length) -> new byte[0], 0, 0).mayHold(1));
     }
 
     @Test

@@ -1,10 +1,16 @@
 package dev.parley.store.table.file;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.store.disk.DiskMonitor;
 import dev.parley.store.disk.FileKind;
+import dev.parley.store.storage.DamagedTables;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,5 +52,30 @@ final class FileDiskTest {
     @Test
     void thePartsGrowWhenFsyncsAreSlow() {
         assertEquals(List.of(2, 10), sizesAtSyncs(11, FileDisk.SLOW_SYNC));
+    }
+
+    @Test
+    void anInterruptedReaderNeitherFailsNorClosesTheFile(@TempDir Path tables) throws IOException {
+        Files.write(tables.resolve("1.table"), new byte[] {1, 2, 3});
+        try (FileDisk disk = FileDisk.open(tables);
+                Disk.Input file = disk.open("1.table")) {
+            Thread.currentThread().interrupt();
+            try {
+                assertArrayEquals(new byte[] {2, 3}, file.copy(1, 2));
+            } finally {
+                assertTrue(Thread.interrupted());
+            }
+            assertArrayEquals(new byte[] {1}, file.copy(0, 1));
+        }
+    }
+
+    @Test
+    void aFileThatIsTruncatedWhileItIsOpenCountsAsDamaged(@TempDir Path tables) throws IOException {
+        Files.write(tables.resolve("1.table"), new byte[3]);
+        try (FileDisk disk = FileDisk.open(tables);
+                Disk.Input file = disk.open("1.table")) {
+            Files.write(tables.resolve("1.table"), new byte[2]);
+            assertThrows(DamagedTables.class, () -> file.copy(0, 3));
+        }
     }
 }

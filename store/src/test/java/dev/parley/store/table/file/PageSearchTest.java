@@ -5,8 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
+import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.Version;
+import dev.parley.store.data.VersionCodec;
 import dev.parley.store.table.SimulatedDisk;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -58,6 +64,33 @@ final class PageSearchTest {
             }
             expectSame(entries, table, new byte[] {0});
             expectSame(entries, table, new byte[] {(byte) 0xFF});
+            entries.forEach((key, content) -> assertEquals(
+                    Optional.of(new Layer.CellState.Present(Bytes.wrap(content))), table.cell(Layer.Probe.of(key))));
+            table.release();
+        }
+    }
+
+    /** The volume copies only as many bytes as MapDB asks for, so MapDB must ask for enough at every edge of a node or a page. */
+    @Test
+    void scansInBothDirectionsSeeEveryValueWhole() {
+        var random = new SplittableRandom(1);
+        List<Version> versions = new ArrayList<>();
+        try (var writer = new TableWriter(disk, 1, SPILL_BYTES, 3_001)) {
+            for (int i = 0; i < 3_001; i++) {
+                byte[] value = new byte[random.nextInt(random.nextInt(8) == 0 ? 2_500 : 100)];
+                random.nextBytes(value);
+                versions.add(new Version.Live(1, 1, 1, 0, "", Bytes.wrap(value)));
+                writer.put(
+                        EncodedKeys.version(Keyspace.KV, Key.of("%05d".formatted(i)), 1),
+                        VersionCodec.encode(versions.getLast()).toArray());
+            }
+            Table table = Table.open(disk, writer.finish());
+            for (boolean reverse : List.of(false, true)) {
+                List<Version> scanned = new ArrayList<>();
+                table.versions(new byte[] {0}, new byte[] {(byte) 0xFF}, reverse)
+                        .forEachRemaining(entry -> scanned.add(entry.version()));
+                assertEquals(reverse ? versions.reversed() : versions, scanned);
+            }
             table.release();
         }
     }
