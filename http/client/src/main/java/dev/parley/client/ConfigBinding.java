@@ -11,10 +11,13 @@ import dev.parley.client.instance.InstanceSession.Offer;
 import dev.parley.client.instance.ReportLedger.Account;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -24,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 public final class ConfigBinding<T> implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ConfigBinding.class.getName());
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration SLOW_CALLBACK = Duration.ofSeconds(30);
+    private static final Duration RETRY_DELAY_MIN = Duration.ofSeconds(2);
+    private static final Duration RETRY_DELAY_MAX = Duration.ofMinutes(5);
     private static final int FAILURES_TO_REJECT = 3;
     private static final String VANISHED = "all entries of the application were deleted";
 
@@ -36,10 +42,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
     private final BindingRequests requests;
     private final InstanceSession<BoundState> session;
 
-    /** Is registered only during roll-outs, so that the JVM's end counts as an orderly stop. */
-    private final Thread exitHook = new Thread(this::close, "parley-exit");
-
-    private final AtomicBoolean hasExitHook = new AtomicBoolean();
+    private final ExitHook exitHook = new ExitHook(this::reportExit);
 
     /** The thread for health checks exists only during roll-outs. */
     private final AtomicBoolean isChecking = new AtomicBoolean();
@@ -64,6 +67,14 @@ public final class ConfigBinding<T> implements AutoCloseable {
 
     /** Why the program refused {@link #seen}, if it did and that state is stable. */
     private Optional<String> standingRefusal = Optional.empty();
+
+    /** Whether the last callback failed, perhaps halfway, so that the program's state is unknown. */
+    private boolean isDirty;
+
+    /** The newest offer, if it has stable values on which the callback has failed. */
+    private Optional<Offer<BoundState>> toRetry = Optional.empty();
+
+    private Duration retryDelay = RETRY_DELAY_MIN;
 
     /** The warnings about the last offer, which are logged only when they change. */
     private List<String> warnings = List.of();
@@ -139,27 +150,47 @@ public final class ConfigBinding<T> implements AutoCloseable {
         return rejectLate(inUse, reasons.of(new IllegalStateException(reason)));
     }
 
-    /** Ends the updates, and tells unfinished roll-outs that this is an orderly stop. The value stays. */
+    /** Ends the updates, and tells unfinished roll-outs that this instance leaves. The value stays. */
     @Override
     public void close() {
         closed = true;
+        leave();
         session.close(requests.reportTimeout());
         account.close();
         source.close();
-        setExitHook(false);
+        exitHook.close();
+    }
+
+    private void leave() {
+        ConfigVersion version = inUse;
+        if (ExitObserver.isStopRequested()) {
+            session.leaveOrderly();
+            return;
+        }
+        if (version != null && !version.isStable()) {
+            ExitObserver.failure()
+                    .ifPresent(thrown -> session.rejected(
+                            version, "the program ended with an uncaught exception: " + reasons.of(thrown)));
+        }
+        session.leave();
+    }
+
+    private void reportExit() {
+        closed = true;
+        leave();
+        try {
+            session.reopen();
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        close();
     }
 
     private void setExitHook(boolean isWanted) {
-        try {
-            if (isWanted && !closed && !hasExitHook.getAndSet(true)) {
-                Runtime.getRuntime().addShutdownHook(exitHook);
-            } else if (!isWanted && hasExitHook.getAndSet(false)) {
-                Runtime.getRuntime().removeShutdownHook(exitHook);
-            }
-        } catch (IllegalStateException shuttingDown) {
-            if (isWanted) {
-                session.leave();
-            }
+        if (!isWanted) {
+            exitHook.unregister();
+        } else if (!exitHook.register()) {
+            leave();
         }
     }
 
@@ -233,7 +264,14 @@ public final class ConfigBinding<T> implements AutoCloseable {
                 if (session.isOnTrial() && !isChecking.getAndSet(true)) {
                     startThread("health", this::checkHealth);
                 }
-                session.await(this::hasWork, InstanceSession.FOREVER);
+                boolean needsRecovery = isDirty || toRetry.isPresent();
+                if (!needsRecovery) {
+                    retryDelay = RETRY_DELAY_MIN;
+                }
+                if (!session.await(this::hasWork, needsRecovery ? retryDelay : InstanceSession.FOREVER)) {
+                    recover();
+                    continue;
+                }
                 Optional<Offer<BoundState>> offer = closed ? Optional.empty() : session.take();
                 if (offer.isPresent()) {
                     update(offer.get());
@@ -248,6 +286,29 @@ public final class ConfigBinding<T> implements AutoCloseable {
         } catch (InterruptedException interrupted) {
             close();
         }
+    }
+
+    /** Offers the stable values again after a failed callback, and failing that, the last ones that the program accepted. */
+    private void recover() {
+        retryDelay = Collections.min(List.of(retryDelay.multipliedBy(2), RETRY_DELAY_MAX));
+        toRetry.ifPresent(this::retry);
+        if (isDirty) {
+            BoundState refused = seen;
+            fallBack("restoring", "the callback has failed");
+            seen = refused;
+        }
+    }
+
+    private void retry(Offer<BoundState> offer) {
+        try {
+            applyState(offer.config(), offer.version());
+        } catch (RuntimeException | Error refusal) {
+            LOG.log(Level.WARNING, "the callback for " + source.name() + " has failed again: " + reasons.of(refusal));
+            return;
+        }
+        seen = offer.config();
+        standingRefusal = Optional.empty();
+        accept(offer);
     }
 
     private boolean hasWork() {
@@ -270,11 +331,13 @@ public final class ConfigBinding<T> implements AutoCloseable {
         boolean isUpdate = source.isUpdate(previous, offer.config());
         seen = offer.config();
         if (!isUpdate && standingRefusal.isPresent()) {
+            toRetry = toRetry.map(outdated -> offer);
             // A roll-out that does not concern this binding is not to blame.
             if (offer.version().isStable()) {
                 session.rejected(offer.version(), standingRefusal.get());
             }
         } else if (!isUpdate
+                && !isDirty
                 && offer.config().fragments().equals(applied().state().fragments())) {
             applied = new Applied<>(get(), applied().state(), offer.version());
             accept(offer);
@@ -301,6 +364,11 @@ public final class ConfigBinding<T> implements AutoCloseable {
 
     /** The program never sees the offer, so the next one is compared with what the program saw before it. */
     private void keepValues(Offer<BoundState> offer) {
+        if (toRetry.isPresent()) {
+            // Should these values come back, they get a new attempt.
+            toRetry = Optional.empty();
+            standingRefusal = Optional.empty();
+        }
         ConfigVersion running = applied().version();
         if (running != null && !running.isStable() && offer.version().isStable()) {
             // The roll-out whose values the program has was reverted, and those values must not outlive it.
@@ -315,6 +383,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
     /** Gives the program an offer, and reports the result. Throws whatever the type or the program throws to refuse it. */
     private void tryOut(Offer<BoundState> offer) {
         ConfigVersion former = inUse;
+        retryDelay = RETRY_DELAY_MIN;
         seen = offer.config();
         standingRefusal = Optional.empty();
         try {
@@ -326,6 +395,8 @@ public final class ConfigBinding<T> implements AutoCloseable {
             String message = "rejected revision " + offer.config().revision() + " of " + source.name() + ": " + reason;
             LOG.log(Level.WARNING, message, reasons.hasNoSecrets() ? refusal : null);
             standingRefusal = Optional.of(reason).filter(any -> offer.version().isStable());
+            toRetry =
+                    Optional.of(offer).filter(any -> isDirty && offer.version().isStable());
             session.rejected(offer.version(), reason);
             throw refusal;
         }
@@ -335,14 +406,37 @@ public final class ConfigBinding<T> implements AutoCloseable {
     private void applyState(BoundState state, @Nullable ConfigVersion version) {
         reasons.protect(state.secrets());
         T value = source.binder().bind(state.fragments(), type);
-        apply.accept(value);
+        isDirty = true;
+        callBack(value);
+        isDirty = false;
         applied = new Applied<>(value, state, version);
         inUse = version;
+    }
+
+    private void callBack(T value) {
+        var returned = new CompletableFuture<Boolean>();
+        CompletableFuture<Void> watchdog = returned.completeOnTimeout(
+                        false, SLOW_CALLBACK.toMillis(), TimeUnit.MILLISECONDS)
+                .thenAccept(isInTime -> {
+                    if (!isInTime) {
+                        String reason = "the callback has not returned after " + SLOW_CALLBACK.toSeconds() + " s";
+                        LOG.log(Level.WARNING, "cannot update " + source.name() + ": " + reason);
+                        session.delayed(reason);
+                    }
+                });
+        try {
+            apply.accept(value);
+        } finally {
+            returned.complete(true);
+            watchdog.join();
+            session.delayed("");
+        }
     }
 
     /** Caches before it reports, so that a program restarts with at least the revision that the cluster shows as applied. */
     private void accept(Offer<BoundState> offer) {
         inUse = offer.version();
+        toRetry = Optional.empty();
         // A value that is still being rolled out may yet fail, so a restart must not fall back to it.
         if (offer.version().isStable()) {
             lastStable = Optional.of(offer.config());

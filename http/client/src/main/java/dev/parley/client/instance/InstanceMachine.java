@@ -37,7 +37,9 @@ final class InstanceMachine {
     private @Nullable ConfigVersion reportedHealthy;
     private @Nullable Rejection lastRejection;
     private Check check = Check.NEEDED;
+    private String delayReason = "";
     private boolean isLeaving;
+    private boolean isOrderly;
     private boolean hasLeft;
 
     /** @param inherited the rejections that an earlier process could not deliver */
@@ -64,7 +66,9 @@ final class InstanceMachine {
     }
 
     private Optional<Poll> saying(Verdict verdict, boolean waits) {
-        return Optional.of(new Poll(verdict, newest, running, "", new TreeSet<>(overrides), waits));
+        String reason = verdict == Verdict.TRYING ? delayReason : "";
+        boolean saysOrderly = verdict == Verdict.LEAVING && isOrderly;
+        return Optional.of(new Poll(verdict, newest, running, reason, new TreeSet<>(overrides), waits, saysOrderly));
     }
 
     private Optional<Poll> rejecting(Rejection it, boolean waits) {
@@ -136,7 +140,7 @@ final class InstanceMachine {
         } else if (sent.verdict() == Verdict.HEALTHY) {
             reportedHealthy = sent.version();
         }
-        hasLeft = sent.verdict() == Verdict.LEAVING;
+        hasLeft = sent.verdict() == Verdict.LEAVING && sent.isOrderly() == isOrderly;
         expireCheck();
     }
 
@@ -178,7 +182,22 @@ final class InstanceMachine {
         return true;
     }
 
+    void delayed(String reason) {
+        delayReason = reason;
+    }
+
     void leave() {
         isLeaving = true;
+    }
+
+    /** An instance that has left without knowing why says so again. */
+    void leaveOrderly() {
+        hasLeft &= isOrderly;
+        isLeaving = true;
+        isOrderly = true;
+    }
+
+    boolean isLeaving() {
+        return isLeaving;
     }
 }

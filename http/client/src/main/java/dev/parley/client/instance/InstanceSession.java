@@ -127,10 +127,39 @@ public final class InstanceSession<T extends InstanceConfig> {
         }
     }
 
-    /** Announces an orderly stop, so that the next start does not look like the recovery from a crash. */
+    /** Explains in the following polls why the program has no verdict yet. An empty reason ends that. */
+    public synchronized void delayed(String reason) {
+        machine.delayed(reason);
+    }
+
+    /** Announces the end of the instance, without saying whether the program has failed. */
     public synchronized void leave() {
         machine.leave();
         changed();
+    }
+
+    /** Announces an end that is known not to be a failure, so that any other instance may take over as a canary. */
+    public synchronized void leaveOrderly() {
+        machine.leaveOrderly();
+        changed();
+    }
+
+    /** Lets a closed session deliver what it has been told since. The caller must close it again. */
+    public void reopen() throws InterruptedException {
+        Thread previous;
+        synchronized (this) {
+            previous = isClosed && machine.owesReport() && failure == null ? thread : null;
+        }
+        if (previous != null) {
+            previous.join(FAREWELL_TIMEOUT.toMillis());
+            synchronized (this) {
+                if (!previous.isAlive()) {
+                    isClosed = false;
+                    isCancelled = false;
+                    start(previous.getName(), true);
+                }
+            }
+        }
     }
 
     /** The rejections of roll-outs that no node has confirmed, as a JSON array. */
@@ -228,7 +257,7 @@ public final class InstanceSession<T extends InstanceConfig> {
         ConfigVersion known = poll.version();
         var unchanged = new PollResult<T>(known == null ? "" : known.etag, Optional.empty());
         Optional<Poll> rest = legacy.report(poll);
-        if (rest.isEmpty()) {
+        if (rest.isEmpty() || isLastRejection(poll, rest.get())) {
             return unchanged;
         }
         // After a failure the poll does not wait, so that the recovery shows at once.
@@ -256,6 +285,11 @@ public final class InstanceSession<T extends InstanceConfig> {
         }
         legacy.received(version);
         return new PollResult<>(reply.etag(), Optional.of(new Offer<>(version, config)));
+    }
+
+    /** A program that is leaving needs no other values after a separate report has delivered its rejection. */
+    private synchronized boolean isLastRejection(Poll poll, Poll rest) {
+        return machine.isLeaving() && poll.verdict() == Poll.Verdict.REJECTED && rest.verdict() == Poll.Verdict.TRYING;
     }
 
     private static boolean isSame(ConfigVersion one, ConfigVersion other) {

@@ -180,7 +180,7 @@ final class LegacyReports {
                 .put("session", session)
                 .put("status", status);
         trial.rejection.ifPresent(reason -> body.put("status", "rejected").put("reason", reason));
-        JsonNode response = post("/v1/config-trials", body);
+        JsonNode response = source.report(poll.withEnding(post("/v1/config-trials", body)));
 
         trial.isAnnounced = true;
         interval = Duration.ofSeconds(Math.max(response.path("interval_ms").asLong() / 1_000, 2));
@@ -235,11 +235,10 @@ final class LegacyReports {
                 .put("revision", verdict.revision())
                 .put("status", "applied");
         verdict.rejection().ifPresent(reason -> body.put("status", "rejected").put("reason", reason));
-        post("/v1/config-acks", body);
+        source.report(post("/v1/config-acks", body));
     }
 
-    private JsonNode post(String path, ObjectNode body) {
-        return source.report(
-                ClientRequest.again("POST", path, ClientRequest.json(body)).with("Content-Type", "application/json"));
+    private static ClientRequest post(String path, ObjectNode body) {
+        return ClientRequest.again("POST", path, ClientRequest.json(body)).with("Content-Type", "application/json");
     }
 }

@@ -55,7 +55,7 @@ public final class PollRequest {
             headers.put("Prefer", "wait=" + hold.toSeconds());
         }
         headers.values().removeIf(String::isEmpty);
-        return new ClientRequest("GET", target, headers, new byte[0], ClientRequest.Effect.READ);
+        return poll.withEnding(new ClientRequest("GET", target, headers, new byte[0], ClientRequest.Effect.READ));
     }
 
     private static String encodeReason(String reason) {

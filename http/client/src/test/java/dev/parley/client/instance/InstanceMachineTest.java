@@ -60,6 +60,21 @@ class InstanceMachineTest {
     }
 
     @Test
+    void anEndingThatTurnsOutToBeOrderlyIsReportedOnceMore() {
+        machine.received(next(), version("a", false), Set.of());
+        machine.leave();
+        Poll unknown = next();
+        machine.leaveOrderly();
+        machine.unchanged(unknown, "a");
+
+        assertFalse(unknown.isOrderly());
+        assertTrue(next().isOrderly());
+        machine.unchanged(next(), "a");
+        machine.leaveOrderly();
+        assertFalse(machine.owesReport());
+    }
+
+    @Test
     void theValuesAreStillReadAfterAnInheritedRejectionThatChangesNothing() {
         var heir = new InstanceMachine(List.of(new Rejection(version("a", false), null, "crashed")));
 
