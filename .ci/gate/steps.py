@@ -112,6 +112,7 @@ def table(repetitions: bool) -> list[Step]:
              needs=("library-checks", "program"),
              inputs=(*CANARIES, "http/client*", "docs/guides/go.md", "docs/guides/nodejs.md", "docs/guides/python.md")),
 
+        Step("patroni", WITH_ALL, "alone", "a", 25, f"{SHORT_LIVED} {PROGRAM} .ci/trials/clients/try login", needs=("program",)),
         Step("etcd-tests", WITH_ALL, "alone", "a", 90, f"{PROGRAM} .ci/trials/etcd-tests/try", needs=("program",)),
         Step("release", WITH_ALL, "alone", "a", 30, ".ci/trials/release/try"),
     ]

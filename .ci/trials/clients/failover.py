@@ -3,6 +3,7 @@
 
 failover.py NODES FOLDER: NODES is what 'parley cluster' printed, FOLDER an empty folder for all data. Ends with an error when the failover
 takes too long, when an acknowledged row is lost or doubled, or when PostgreSQL changes its leader because a node of Parley was killed.
+With PATRONI_ETCD3_PASSWORD, the primary must first stay in place for longer than two lifetimes of a login.
 """
 import json
 import os
@@ -23,6 +24,7 @@ TTL_SECONDS = 20  # the least that Patroni takes
 LOOP_SECONDS = 2
 # When the lease has ended, the replica finds out whether it may lead, and PostgreSQL promotes itself.
 PROMOTION_SECONDS = 10
+SIGNED_IN_SECONDS = 12 * 60
 
 nodes = {url.rpartition(":")[2]: int(pid) for pid, url in re.findall(r"pid=(\d+) url=(\S+)", pathlib.Path(sys.argv[1]).read_text())}
 folder = pathlib.Path(sys.argv[2]).resolve()
@@ -174,6 +176,14 @@ def stored():
         return [number for number, in cursor.fetchall()]
 
 
+def expect_no_failover(writer: Writer, seconds: int, failures_before: int, situation: str) -> None:
+    time.sleep(seconds)
+    wait_for("rows are written", 10, writer.goes_on())
+    if writer.failures != failures_before or not are("pg1", "pg2")():
+        sys.exit(f"{writer.failures - failures_before} failures {situation}; {members()}")
+    print(f"the primary stayed for {seconds} s {situation}", flush=True)
+
+
 def run():
     first, second = both
     first.start()
@@ -198,14 +208,15 @@ def run():
     wait_for("switched back", 40, are("pg1", "pg2"))
     wait_for("rows are written", 10, writer.goes_on())
 
+    failed = writer.failures
+    if "PATRONI_ETCD3_PASSWORD" in os.environ:
+        expect_no_failover(writer, SIGNED_IN_SECONDS, failed, "while Patroni was signed in")
+
     leader_node = first.node()
     os.kill(nodes[leader_node], signal.SIGKILL)
     print(f"killed the node at port {leader_node}, which the leader's Patroni talked to")
-    failed = writer.failures
-    time.sleep(TTL_SECONDS + LOOP_SECONDS)  # a lease that nobody keeps alive has ended by then
-    wait_for("rows are written", 10, writer.goes_on())
-    if writer.failures != failed or not are("pg1", "pg2")():
-        sys.exit(f"{writer.failures - failed} failures because a node of Parley was killed; {members()}")
+    # A lease that nobody keeps alive has ended by then.
+    expect_no_failover(writer, TTL_SECONDS + LOOP_SECONDS, failed, "after a node of Parley was killed")
 
     writer.stopped = True
     writer.join(10)
