@@ -21,6 +21,7 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -36,6 +37,7 @@ final class LaunchedProgramTest {
     private static final String CONSOLE = """
         trap 'echo interrupted' INT
         trap 'echo quit' QUIT
+        echo $$ >console.pid
         echo started
         while :; do read -r line </dev/tty && eval "$line"; done
         """;
@@ -129,11 +131,11 @@ final class LaunchedProgramTest {
     @ValueSource(strings = {"run", "lock"})
     void theKeysOfATerminalBelongToTheProgram(String command) throws Exception {
         try (InteractiveShell shell = console(command + " orders --stop-timeout 1s")) {
-            shell.type(CTRL_C);
+            press(shell, CTRL_C);
             shell.expect("interrupted");
             shell.type("sleep 4; echo survived\n");
             shell.expect("survived");
-            shell.type(CTRL_BACKSLASH);
+            press(shell, CTRL_BACKSLASH);
             shell.expect("quit");
 
             shell.type(CTRL_Z);
@@ -170,7 +172,7 @@ final class LaunchedProgramTest {
             shell.type("trap 'sleep 2; exit 1' INT; echo armed\n");
             shell.expect("armed");
 
-            shell.type(CTRL_C);
+            press(shell, CTRL_C);
 
             shell.expect("prompt> ");
             assertFalse(shell.screen().contains("rejected"), shell.screen());
@@ -191,6 +193,15 @@ final class LaunchedProgramTest {
         shell.type("bin/parley " + arguments + " -- sh console\n");
         shell.expect("started");
         return shell;
+    }
+
+    /** Waits until the console blocks in its read, because dash defers a trap to the next line if the signal arrives just before. */
+    private void press(InteractiveShell shell, String key) throws IOException {
+        Path status = Path.of(
+                "/proc", Files.readString(directory.resolve("console.pid")).strip(), "status");
+        Awaitility.await().atMost(ParleyProcess.PATIENCE).until(() -> Files.readString(status)
+                .contains("(sleeping)"));
+        shell.type(key);
     }
 
     private ProcessBuilder caller() {
