@@ -30,6 +30,8 @@ final class StopSchedule {
     private static final int QUICK_ATTEMPTS = 10;
     private static final Duration QUICK_DELAY = Duration.ofSeconds(1);
     private static final Duration SLOW_DELAY = Duration.ofSeconds(30);
+    private static final int RECORDS_PER_SECOND = 1_000;
+    private static final int ROUND_SECONDS_MAX = 10;
 
     /** @param orphaned whether its node has left, perhaps without asking it to stop */
     record Replaced(Worker worker, boolean orphaned, boolean successorStarting) {}
@@ -53,6 +55,11 @@ final class StopSchedule {
 
     private Map<Long, Progress> byToken = Map.of();
 
+    /** Each round reads every record, so rounds become rarer when failing starts have left thousands of replaced workers. */
+    static Duration roundInterval(int replacedWorkers) {
+        return Duration.ofSeconds(Math.clamp(replacedWorkers / RECORDS_PER_SECOND, 1, ROUND_SECONDS_MAX));
+    }
+
     List<Step> due(List<Replaced> workers, long nowNanos) {
         Map<Long, Progress> current = new HashMap<>();
         List<Due> due = new ArrayList<>();
@@ -65,7 +72,9 @@ final class StopSchedule {
             }
         }
         byToken = current;
-        due.sort(Comparator.comparingLong(each -> each.progress().dueNanos - nowNanos));
+        // A worker that named a lease is known to have run, whereas most other records are left by starts that failed.
+        due.sort(Comparator.comparing((Due each) -> each.replaced().worker().lease() == LeaseId.NONE)
+                .thenComparingLong(each -> each.progress().dueNanos - nowNanos));
         List<Step> steps = new ArrayList<>();
         for (Due each : due.subList(0, Math.min(due.size(), STEPS_MAX))) {
             steps.add(advance(each.replaced(), each.progress(), nowNanos));

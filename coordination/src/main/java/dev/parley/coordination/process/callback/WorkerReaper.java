@@ -10,8 +10,10 @@ import dev.parley.store.view.Workers;
 import dev.parley.store.view.Workers.Worker;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -22,7 +24,6 @@ import org.slf4j.LoggerFactory;
 /** Carries out the {@link StopSchedule}. The nodes that may call a service divide its replaced workers among themselves by token. */
 public final class WorkerReaper implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerReaper.class);
-    private static final Duration ROUND_EVERY = Duration.ofSeconds(1);
 
     private final String node;
     private final ReplicaWorkerLog log;
@@ -31,6 +32,7 @@ public final class WorkerReaper implements AutoCloseable {
     private final StopSchedule schedule = new StopSchedule();
     private final Queue<Worker> confirmations = new ConcurrentLinkedQueue<>();
     private final Thread thread = Thread.ofVirtual().name("worker-reaper").unstarted(this::run);
+    private Duration interval = StopSchedule.roundInterval(0);
 
     /** @param nanos monotonic */
     public WorkerReaper(String node, Replica replica, CallbackKind callbacks, LongSupplier nanos) {
@@ -45,7 +47,7 @@ public final class WorkerReaper implements AutoCloseable {
     }
 
     private void run() {
-        while (Pauses.pause(ROUND_EVERY)) {
+        while (Pauses.pause(interval)) {
             try {
                 if (log.replica().status().ready()) {
                     log.read(this::ownShare).ifPresent(this::round);
@@ -61,26 +63,32 @@ public final class WorkerReaper implements AutoCloseable {
         List<Worker> replaced = new ArrayList<>();
         Set<String> starting = new HashSet<>();
         for (Worker worker : Workers.all(view)) {
-            if (worker.isReplaced(view)) {
+            if (worker.isUnconfirmed() || worker.isReplaced(view)) {
                 replaced.add(worker);
             } else if (worker.lease() == LeaseId.NONE) {
                 starting.add(worker.name());
             }
         }
+        interval = StopSchedule.roundInterval(replaced.size());
+        Map<String, List<LiveMember>> eligibleByUrl = new HashMap<>();
         return replaced.stream()
-                .filter(worker -> isOwn(worker, members))
+                .filter(worker ->
+                        isOwn(worker, eligibleByUrl.computeIfAbsent(worker.url(), url -> eligible(url, members))))
                 .map(worker ->
                         new StopSchedule.Replaced(worker, !worker.isNodeLive(view), starting.contains(worker.name())))
                 .toList();
     }
 
     /** If no node may call the service any more, any node can still end the lease. */
-    private boolean isOwn(Worker worker, List<LiveMember> members) {
-        Requirements requirements = Requirements.toCall(worker.url());
+    private static List<LiveMember> eligible(String url, List<LiveMember> members) {
+        Requirements requirements = Requirements.toCall(url);
         List<LiveMember> callers = members.stream()
                 .filter(member -> requirements.unmetBy(member).isEmpty())
                 .toList();
-        List<LiveMember> eligible = callers.isEmpty() ? members : callers;
+        return callers.isEmpty() ? members : callers;
+    }
+
+    private boolean isOwn(Worker worker, List<LiveMember> eligible) {
         return !eligible.isEmpty()
                 && eligible.get(Math.floorMod(worker.token(), eligible.size()))
                         .node()

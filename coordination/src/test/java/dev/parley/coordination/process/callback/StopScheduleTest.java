@@ -53,6 +53,23 @@ final class StopScheduleTest {
     }
 
     @Test
+    void thousandsOfFailedStartsDoNotDelayTheEndOfAKnownLease() {
+        var schedule = new StopSchedule();
+        List<StopSchedule.Replaced> replaced = new ArrayList<>();
+        for (int token = 1; token <= 2_000; token++) {
+            replaced.add(new StopSchedule.Replaced(worker(token, ""), false, false));
+        }
+        schedule.due(replaced, 0);
+        Worker running = worker(2_001, "").withLease(7);
+        replaced.add(new StopSchedule.Replaced(running, true, false));
+        schedule.due(replaced, TimeUnit.SECONDS.toNanos(10));
+
+        assertEquals(
+                running,
+                schedule.due(replaced, TimeUnit.SECONDS.toNanos(12)).getFirst().worker());
+    }
+
+    @Test
     void aServiceThatNeverRespondsIsGivenUp() {
         var schedule = new StopSchedule();
         var replaced = List.of(new StopSchedule.Replaced(worker(7, "unknown lease"), true, false));
