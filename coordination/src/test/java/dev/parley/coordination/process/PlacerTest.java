@@ -36,15 +36,15 @@ final class PlacerTest {
     /** A node whose next wait for a change ends without one, after which a command is applied at once. */
     private record Paused(Replica node, SynchronousQueue<Command> duringPause) implements Replica {
         @Override
-        public void awaitFirstChange(
+        public Registration awaitFirstChange(
                 Keyspace keyspace, KeyRange range, long since, Duration timeout, Consumer<Change> answered) {
             Optional<Command> command = Optional.ofNullable(duringPause.poll());
             if (command.isEmpty()) {
-                node.awaitFirstChange(keyspace, range, since, timeout, answered);
-            } else {
-                node.submit(Submission.of(command.get()), PATIENCE);
-                answered.accept(new Change(false, since));
+                return node.awaitFirstChange(keyspace, range, since, timeout, answered);
             }
+            node.submit(Submission.of(command.get()), PATIENCE);
+            answered.accept(new Change(false, since));
+            return Registration.NONE;
         }
 
         @Override

@@ -1,6 +1,6 @@
 package dev.parley.store.replica;
 
-import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.data.RevisionRecord;
@@ -9,16 +9,17 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.EnumSet;
+import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 
 /**
- * Notifies those who wait for a change. Interests in one key are found by key, all others are tried one by one. Confined
- * to the owner thread, so that apply takes no lock; interests arrive through the owner's inbox.
+ * Notifies those who wait for a change. Interests are indexed by range and by deadline, so a write touches only the interests that it
+ * matches, and a tick only those that are due. Confined to the owner thread, so that apply takes no lock; interests arrive through the
+ * owner's inbox.
  */
 final class ChangeHub {
     /** Revisions are remembered, so that none is missed between the caller's read and the arrival of its interest. */
@@ -29,15 +30,27 @@ final class ChangeHub {
 
     static final int CHANGES_REMEMBERED_MAX = (int) (MemoryBudget.RECENT_CHANGES.bytes() / CHANGE_BYTES);
 
-    private record Place(Keyspace keyspace, Bytes key) {}
+    private static final Comparator<Interest> BY_ARRIVAL = Comparator.comparingLong(interest -> interest.serial);
+    private static final Comparator<Interest> BY_REVISION =
+            Comparator.<Interest>comparingLong(interest -> interest.since).thenComparing(BY_ARRIVAL);
+    private static final Comparator<Interest> BY_DEADLINE = Comparator.<Interest>comparingLong(
+                    interest -> interest.deadlineNanos)
+            .thenComparing(BY_ARRIVAL);
 
-    private final Map<Place, List<Interest>> byKey =
-            new TreeMap<>(Comparator.comparing(Place::keyspace).thenComparing(Place::key));
-    private final List<Interest> byRange = new ArrayList<>();
+    /** The interests in one keyspace. */
+    private static final class Space {
+        final RangeTree<Interest> interests = new RangeTree<>(interest -> interest.range, BY_REVISION);
+
+        /** No later revision has changed this keyspace. */
+        long lastChanged;
+    }
+
+    private final Map<Keyspace, Space> spaces = new EnumMap<>(Keyspace.class);
+    private final NavigableSet<Interest> byDeadline = new TreeSet<>(BY_DEADLINE);
     private final Deque<RevisionRecord> recent = new ArrayDeque<>();
     private final int interestsMax;
     private int changesRemembered;
-    private int count;
+    private long lastSerial;
     private long forgottenUpTo;
     private long newest;
     private boolean closed;
@@ -45,45 +58,57 @@ final class ChangeHub {
     /** @param revision of the store at the start; earlier changes are not remembered */
     ChangeHub(int interestsMax, long revision) {
         this.interestsMax = interestsMax;
-        this.forgottenUpTo = revision;
-        this.newest = revision;
+        stateReplaced(revision);
     }
 
     int count() {
-        return count;
+        return byDeadline.size();
     }
 
     /** Takes the interest, or answers it at once. */
     void add(Interest interest) {
+        if (interest.hasEnded()) {
+            return; // its withdrawal has overtaken it
+        }
         if (closed) {
-            interest.notify(Kind.OVER, interest.since());
+            interest.notify(Kind.OVER, interest.since);
             return;
         }
         if (isKnownToBeMet(interest)) {
-            interest.notify(Kind.CHANGED, interest.since());
+            interest.notify(Kind.CHANGED, interest.since);
             return;
         }
-        if (count >= interestsMax) {
-            interest.notify(Kind.NO_ROOM, interest.since());
+        if (count() >= interestsMax) {
+            interest.notify(Kind.NO_ROOM, interest.since);
             return;
         }
-        count++;
-        if (interest.isOfOneKey()) {
-            byKey.computeIfAbsent(placeOf(interest), place -> new ArrayList<>(1))
-                    .add(interest);
-        } else {
-            byRange.add(interest);
+        interest.serial = ++lastSerial;
+        byDeadline.add(interest);
+        space(interest.keyspace).interests.add(interest);
+    }
+
+    /** Drops the interest without a notice, if it is waiting. */
+    void remove(Interest interest) {
+        if (byDeadline.remove(interest)) {
+            space(interest.keyspace).interests.remove(interest);
         }
+    }
+
+    private Space space(Keyspace keyspace) {
+        return spaces.computeIfAbsent(keyspace, absent -> new Space());
     }
 
     /** A revision that is no longer remembered counts as a change, unless an older interest in the same range proves that it was none. */
     private boolean isKnownToBeMet(Interest interest) {
-        if (interest.since() < forgottenUpTo) {
+        if (interest.since >= space(interest.keyspace).lastChanged) {
+            return false;
+        }
+        if (interest.since < forgottenUpTo) {
             return !isAwaitedAlready(interest);
         }
         for (Iterator<RevisionRecord> newest = recent.descendingIterator(); newest.hasNext(); ) {
             RevisionRecord record = newest.next();
-            if (record.revision() <= interest.since()) {
+            if (record.revision() <= interest.since) {
                 return false;
             }
             if (interest.isMetBy(record)) {
@@ -94,40 +119,23 @@ final class ChangeHub {
     }
 
     private boolean isAwaitedAlready(Interest interest) {
-        List<Interest> waiting = interest.isOfOneKey() ? byKey.getOrDefault(placeOf(interest), List.of()) : byRange;
-        return waiting.stream()
-                .anyMatch(other -> other.since() <= interest.since()
-                        && other.keyspace() == interest.keyspace()
-                        && other.range().equals(interest.range()));
-    }
-
-    private static Place placeOf(Interest interest) {
-        return new Place(interest.keyspace(), interest.range().start());
+        return space(interest.keyspace)
+                .interests
+                .firstWith(interest.range)
+                .filter(oldest -> oldest.since <= interest.since)
+                .isPresent();
     }
 
     void changed(List<RevisionRecord> records) {
-        Set<Keyspace> changed = EnumSet.noneOf(Keyspace.class);
         for (RevisionRecord record : records) {
             remember(record);
-            for (int i = 0; i < record.changes().size(); i++) {
-                changed.add(record.changes().get(i).keyspace());
-            }
-        }
-        if (mayBeAwaited(changed)) {
-            records.forEach(this::notifyMet);
-        }
-    }
-
-    /** A node itself always waits for changes of the cluster, which need not be compared with each write of a key. */
-    private boolean mayBeAwaited(Set<Keyspace> changed) {
-        for (Keyspace keyspace : changed) {
-            for (Interest interest : byRange) {
-                if (interest.isMetBy(keyspace)) {
-                    return true;
+            for (RevisionRecord.Change change : record.changes()) {
+                notifyMet(change.keyspace(), change.key(), record.revision());
+                if (change.keyspace() == Keyspace.CONFIG) { // see Interest
+                    notifyMet(Keyspace.CONFIG_TRAIL, change.key(), record.revision());
                 }
             }
         }
-        return !byKey.isEmpty();
     }
 
     private void remember(RevisionRecord record) {
@@ -149,32 +157,21 @@ final class ChangeHub {
         return weight;
     }
 
-    private void notifyMet(RevisionRecord record) {
-        List<Interest> met = new ArrayList<>();
-        if (!byKey.isEmpty()) {
-            for (RevisionRecord.Change change : record.changes()) {
-                takeByKey(record, new Place(change.keyspace(), change.key().bytes()), met);
-                if (change.keyspace() == Keyspace.CONFIG) { // see Interest
-                    takeByKey(
-                            record,
-                            new Place(Keyspace.CONFIG_TRAIL, change.key().bytes()),
-                            met);
-                }
+    private void notifyMet(Keyspace keyspace, Key key, long revision) {
+        Space space = space(keyspace);
+        space.lastChanged = revision;
+        List<Interest> matching = new ArrayList<>();
+        space.interests.forEachContaining(key, matching::add);
+        for (Interest interest : matching) {
+            if (revision > interest.since) {
+                finish(interest, Kind.CHANGED, revision - 1);
             }
         }
-        byRange.removeIf(interest -> interest.isMetBy(record) && met.add(interest));
-        count -= met.size();
-        met.forEach(interest -> interest.notify(Kind.CHANGED, record.revision() - 1));
     }
 
-    private void takeByKey(RevisionRecord record, Place place, List<Interest> met) {
-        List<Interest> interested = byKey.get(place);
-        if (interested != null) {
-            interested.removeIf(interest -> record.revision() > interest.since() && met.add(interest));
-            if (interested.isEmpty()) {
-                byKey.remove(place);
-            }
-        }
+    private void finish(Interest interest, Kind kind, long unchangedUpTo) {
+        remove(interest);
+        interest.notify(kind, unchangedUpTo);
     }
 
     /** The state was replaced by a newer one, at {@code revision}, so every caller has to read what came in between. */
@@ -183,24 +180,17 @@ final class ChangeHub {
         changesRemembered = 0;
         forgottenUpTo = revision;
         newest = revision;
-        List<Interest> waiting = new ArrayList<>(byRange);
-        byKey.values().forEach(waiting::addAll);
-        byRange.clear();
-        byKey.clear();
-        count = 0;
-        waiting.forEach(interest -> interest.notify(Kind.CHANGED, interest.since()));
+        for (Keyspace keyspace : Keyspace.values()) {
+            space(keyspace).lastChanged = revision;
+        }
+        List.copyOf(byDeadline).forEach(interest -> finish(interest, Kind.CHANGED, interest.since));
     }
 
     /** Notifies the interests whose time ran out, and drops them. */
     void expire(long nowNanos) {
-        List<Interest> expired = new ArrayList<>();
-        byRange.removeIf(interest -> interest.deadlineNanos() <= nowNanos && expired.add(interest));
-        byKey.values().removeIf(interests -> {
-            interests.removeIf(interest -> interest.deadlineNanos() <= nowNanos && expired.add(interest));
-            return interests.isEmpty();
-        });
-        count -= expired.size();
-        expired.forEach(interest -> interest.notify(Kind.OVER, newest));
+        while (!byDeadline.isEmpty() && byDeadline.first().deadlineNanos <= nowNanos) {
+            finish(byDeadline.first(), Kind.OVER, newest);
+        }
     }
 
     /** The replica stops, so no further change will come. */

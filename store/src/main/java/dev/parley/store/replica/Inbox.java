@@ -18,6 +18,7 @@ import java.util.function.Consumer;
 final class Inbox {
     private final Queue<Consumer<ReplicaCore>> requests = new ConcurrentLinkedQueue<>();
     private final Queue<LogEvent> events = new ConcurrentLinkedQueue<>();
+    private final Queue<Interest> withdrawn = new ConcurrentLinkedQueue<>();
     private final AtomicInteger requestsWaiting = new AtomicInteger();
     private final int requestsMax;
     private volatile boolean hinted;
@@ -89,6 +90,16 @@ final class Inbox {
         wake();
     }
 
+    /**
+     * Ends an interest that was offered before. Each is queued at most once, and apart from the requests, so that closing many watches
+     * cannot crowd out writes. The owner need not wake up, because it drops them before it does anything else.
+     */
+    void withdraw(Interest interest) {
+        if (interest.end()) {
+            withdrawn.add(interest);
+        }
+    }
+
     private void wake() {
         if (ownerSleeps) {
             ownerSleeps = false;
@@ -104,6 +115,9 @@ final class Inbox {
      * @param updateTime run before each event, so that no period that an entry starts begins before its arrival
      */
     void drainTo(ReplicaCore core, Runnable updateTime, int requestsAtOnceMax) {
+        for (Interest interest = withdrawn.poll(); interest != null; interest = withdrawn.poll()) {
+            core.withdraw(interest);
+        }
         if (hinted) {
             hinted = false;
             core.onEvent(new LogEvent.Hint());

@@ -3,16 +3,14 @@ package dev.parley.store.replica;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.RevisionRecord;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
  * A wait for a change in a range. Who waits for {@link Keyspace#CONFIG_TRAIL} is told of {@link Keyspace#CONFIG}, too: a client that names
  * itself sees the sum of both.
- *
- * @param since only revisions above this one count
- * @param listener called once, on the owner thread
  */
-record Interest(Keyspace keyspace, KeyRange range, long since, long deadlineNanos, Consumer<Notice> listener) {
+final class Interest {
     /** @param unchangedUpTo no revision above {@code since}, up to this one, met the interest */
     record Notice(Kind kind, long unchangedUpTo) {
         enum Kind {
@@ -25,8 +23,42 @@ record Interest(Keyspace keyspace, KeyRange range, long since, long deadlineNano
         }
     }
 
+    final Keyspace keyspace;
+    final KeyRange range;
+    final long since;
+    final long deadlineNanos;
+
+    /** The order of arrival at the hub, from 1. It stays 0 unless the hub has kept this interest. */
+    long serial;
+
+    private final Consumer<Notice> listener;
+    private final AtomicBoolean ended = new AtomicBoolean();
+
+    /**
+     * @param since only revisions above this one count
+     * @param listener called at most once, on the owner thread
+     */
+    Interest(Keyspace keyspace, KeyRange range, long since, long deadlineNanos, Consumer<Notice> listener) {
+        this.keyspace = keyspace;
+        this.range = range;
+        this.since = since;
+        this.deadlineNanos = deadlineNanos;
+        this.listener = listener;
+    }
+
+    /** Prevents any later notice, and returns whether this was the first call. Any thread. */
+    boolean end() {
+        return ended.compareAndSet(false, true);
+    }
+
+    boolean hasEnded() {
+        return ended.get();
+    }
+
     void notify(Notice.Kind kind, long unchangedUpTo) {
-        listener.accept(new Notice(kind, Math.max(since, unchangedUpTo)));
+        if (end()) {
+            listener.accept(new Notice(kind, Math.max(since, unchangedUpTo)));
+        }
     }
 
     boolean isMetBy(RevisionRecord record) {
@@ -40,16 +72,7 @@ record Interest(Keyspace keyspace, KeyRange range, long since, long deadlineNano
         return false;
     }
 
-    boolean isMetBy(Keyspace changed) {
+    private boolean isMetBy(Keyspace changed) {
         return changed == keyspace || changed == Keyspace.CONFIG && keyspace == Keyspace.CONFIG_TRAIL;
-    }
-
-    /** Whether the range can hold only one key. */
-    boolean isOfOneKey() {
-        return range.end()
-                .map(end -> end.size() == range.start().size() + 1
-                        && end.at(end.size() - 1) == 0
-                        && end.startsWith(range.start()))
-                .orElse(false);
     }
 }

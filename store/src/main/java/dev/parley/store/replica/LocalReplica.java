@@ -221,17 +221,19 @@ public final class LocalReplica implements Replica, AutoCloseable {
     // -- changes --------------------------------------------------------------------------------------------------
 
     @Override
-    public void awaitFirstChange(
+    public Registration awaitFirstChange(
             Keyspace keyspace, KeyRange range, long since, Duration timeout, Consumer<Change> answered) {
         Interest interest =
                 new Interest(keyspace, range, since, deadline(timeout), notice -> answer(notice, since, answered));
-        if (!offer(core -> core.await(interest))) {
-            if (owner.life() == ReplicaThread.Life.RUNNING) {
-                askToPoll(since, answered);
-            } else {
-                answered.accept(new Change(false, since));
-            }
+        if (offer(core -> core.await(interest))) {
+            return () -> inbox.withdraw(interest);
         }
+        if (owner.life() == ReplicaThread.Life.RUNNING) {
+            askToPoll(since, answered);
+        } else {
+            answered.accept(new Change(false, since));
+        }
+        return Registration.NONE;
     }
 
     private static void answer(Interest.Notice notice, long since, Consumer<Change> answered) {

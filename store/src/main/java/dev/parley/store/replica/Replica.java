@@ -93,20 +93,22 @@ public interface Replica {
     default Change awaitFirstChange(Keyspace keyspace, KeyRange range, long since, Duration timeout) {
         Change none = new Change(false, since);
         CompletableFuture<Change> change = new CompletableFuture<>();
-        awaitFirstChange(keyspace, range, since, timeout, change::complete);
+        Registration registration = awaitFirstChange(keyspace, range, since, timeout, change::complete);
         long patience = timeout.plus(ANSWER_LATE_MAX).toNanos();
-        return await(change.completeOnTimeout(none, patience, TimeUnit.NANOSECONDS))
-                .orElse(none);
+        Optional<Change> answer = await(change.completeOnTimeout(none, patience, TimeUnit.NANOSECONDS));
+        registration.cancel();
+        return answer.orElse(none);
     }
 
     /**
      * As {@link #awaitFirstChange(Keyspace, KeyRange, long, Duration)} but does not block. Every wait for a change ends up here, so
      * that no caller has to poll.
      *
-     * @param answered called exactly once, on any thread, perhaps before this returns; must return at once. It gets a negative
-     *     answer before the timeout only if this replica has ended
+     * @param answered called exactly once unless the wait is canceled, on any thread, perhaps before this returns; must return at once. It
+     *     gets a negative answer before the timeout only if this replica has ended
      */
-    void awaitFirstChange(Keyspace keyspace, KeyRange range, long since, Duration timeout, Consumer<Change> answered);
+    Registration awaitFirstChange(
+            Keyspace keyspace, KeyRange range, long since, Duration timeout, Consumer<Change> answered);
 
     /** The newest state that this node has, however old; empty while it has none. Does not block. The caller closes the view. */
     Optional<StateView> view();
@@ -125,6 +127,16 @@ public interface Replica {
      * @param unchangedUpTo no revision above the one given, up to this one, changed the range
      */
     record Change(boolean found, long unchangedUpTo) {}
+
+    /** A wait for a change that the replica has accepted. */
+    @FunctionalInterface
+    interface Registration {
+        /** For a wait that holds nothing. */
+        Registration NONE = () -> {};
+
+        /** Frees the wait, unless it is over. An answer that is already on its way may still arrive. Does not block. */
+        void cancel();
+    }
 
     /** The result of a submission. */
     sealed interface Result {

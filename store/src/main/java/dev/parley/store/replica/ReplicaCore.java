@@ -135,6 +135,10 @@ final class ReplicaCore {
         changes.add(interest);
     }
 
+    void withdraw(Interest interest) {
+        changes.remove(interest);
+    }
+
     /** What this node does for the cluster without a request. */
     NodeDuties duties() {
         return duties;

@@ -46,6 +46,18 @@ public final class WatchCursor {
         record Gone(long compactionRevision) implements Step {}
     }
 
+    /** Everything that a step changes. */
+    record Position(long next, boolean hasStarted) {}
+
+    Position position() {
+        return new Position(next, hasStarted);
+    }
+
+    void moveTo(Position position) {
+        next = position.next();
+        hasStarted = position.hasStarted();
+    }
+
     public Watch watch() {
         return watch;
     }

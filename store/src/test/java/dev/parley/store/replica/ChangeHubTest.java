@@ -8,10 +8,17 @@ import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.data.RevisionRecord;
+import dev.parley.store.replica.Interest.Notice;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ChangeHubTest {
     private static final int INTERESTS_MAX = 3;
@@ -55,7 +62,7 @@ final class ChangeHubTest {
         change(Keyspace.KV, "a/1");
         change(Keyspace.KV, "a/1");
 
-        assertEquals(List.of("key CHANGED", "prefix CHANGED"), told);
+        assertEquals(List.of("prefix CHANGED", "key CHANGED"), told);
         assertEquals(0, hub.count());
     }
 
@@ -63,6 +70,7 @@ final class ChangeHubTest {
     void aWaitingInterestProvesThatForgottenRevisionsLeftItsRangeUnchanged() {
         change(Keyspace.KV, "a/1");
         await("waiting", Keyspace.KV, prefix("a/"), 1);
+        change(Keyspace.LEASE, "b");
         for (int i = 0; i < 2 * ChangeHub.REVISIONS_REMEMBERED_MAX; i++) {
             change(Keyspace.KV, "b");
         }
@@ -172,5 +180,89 @@ final class ChangeHubTest {
 
         assertEquals(List.of("key OVER", "prefix OVER"), told);
         assertEquals(0, hub.count());
+    }
+
+    @Test
+    void forgottenWritesOfKeysDoNotWakeOtherKeyspaces() {
+        for (int i = 0; i < 2 * ChangeHub.REVISIONS_REMEMBERED_MAX; i++) {
+            change(Keyspace.KV, "a");
+        }
+        await("processes", Keyspace.PROCESS, KeyRange.ALL, 0);
+        assertEquals(List.of(), told);
+
+        hub.stateReplaced(revision + 1);
+        await("locks", Keyspace.LOCK, KeyRange.ALL, revision);
+        assertEquals(List.of("processes CHANGED", "locks CHANGED"), told);
+    }
+
+    @Test
+    void anInterestThatIsWithdrawnBeforeItArrivesTakesNoRoom() {
+        Interest interest = new Interest(Keyspace.KV, KeyRange.ALL, 0, 1_000, notice -> told.add("withdrawn"));
+        await("other", Keyspace.KV, KeyRange.ALL, 0);
+        interest.end();
+        hub.remove(interest);
+        hub.add(interest);
+        assertEquals(1, hub.count());
+
+        change(Keyspace.KV, "a");
+        assertEquals(List.of("other CHANGED"), told);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void noticesAgreeWithAScanOfAllInterests(long seed) {
+        Random random = new Random(seed);
+        List<Keyspace> keyspaces = List.of(Keyspace.KV, Keyspace.CONFIG, Keyspace.CONFIG_TRAIL);
+        ChangeHub large = new ChangeHub(Integer.MAX_VALUE, 0);
+        List<RevisionRecord> history = new ArrayList<>();
+        Map<Integer, Interest> waiting = new HashMap<>();
+        Map<Integer, Notice> notices = new HashMap<>();
+        for (int step = 0; step < 2_000; step++) {
+            int now = step;
+            Keyspace keyspace = keyspaces.get(random.nextInt(keyspaces.size()));
+            Map<Integer, Notice> expected = new HashMap<>();
+            switch (random.nextInt(6)) {
+                case 0 -> {
+                    var change = new RevisionRecord.Change(keyspace, RangeTreeTest.randomKey(random));
+                    var record = new RevisionRecord(++revision, 0, "n1", "", List.of(change));
+                    history.add(record);
+                    large.changed(List.of(record));
+                    waiting.forEach((id, interest) -> {
+                        if (interest.isMetBy(record)) {
+                            expected.put(id, new Notice(Notice.Kind.CHANGED, revision - 1));
+                        }
+                    });
+                }
+                case 1 -> {
+                    large.expire(now);
+                    waiting.forEach((id, interest) -> {
+                        if (interest.deadlineNanos <= now) {
+                            expected.put(id, new Notice(Notice.Kind.OVER, Math.max(interest.since, revision)));
+                        }
+                    });
+                }
+                case 2 ->
+                    Optional.ofNullable(waiting.remove(now - random.nextInt(50)))
+                            .ifPresent(large::remove);
+                default -> {
+                    long since = Math.max(0, revision + random.nextInt(-5, 3));
+                    var interest = new Interest(
+                            keyspace,
+                            RangeTreeTest.randomRange(random),
+                            since,
+                            now + random.nextLong(300),
+                            notice -> notices.put(now, notice));
+                    waiting.put(now, interest);
+                    large.add(interest);
+                    if (history.stream().anyMatch(interest::isMetBy)) {
+                        expected.put(now, new Notice(Notice.Kind.CHANGED, since));
+                    }
+                }
+            }
+            assertEquals(expected, notices, "step " + step);
+            waiting.keySet().removeAll(notices.keySet());
+            notices.clear();
+            assertEquals(waiting.size(), large.count());
+        }
     }
 }

@@ -24,6 +24,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -153,6 +155,26 @@ final class LocalReplicaTest {
 
         assertEquals(new Replica.Change(true, 1), watched.get());
         assertFalse(quiet.get().found());
+    }
+
+    @Test
+    void canceledWaitsAreNotAnsweredAndMakeRoomForOthers() {
+        AtomicInteger answers = new AtomicInteger();
+        KeyRange range = KeyRange.single(Key.of("watched"));
+        for (int round = 0; round <= ReplicaConfig.Waiting.DEFAULT.interestsMax() / 4_096; round++) {
+            List<Replica.Registration> waits = Stream.generate(() -> replica.awaitFirstChange(
+                            Keyspace.KV, range, 0, Duration.ofHours(1), change -> answers.incrementAndGet()))
+                    .limit(4_096)
+                    .toList();
+            replica.submit(put("other", "1"), PATIENCE); // by now, the replica has taken the waits
+            waits.forEach(Replica.Registration::cancel);
+        }
+
+        // A replica without room would report a possible change.
+        assertFalse(replica.awaitChange(Keyspace.KV, range, 0, Duration.ofMillis(1)));
+        replica.submit(put("watched", "1"), PATIENCE);
+        replica.submit(put("other", "2"), PATIENCE);
+        assertEquals(0, answers.get());
     }
 
     @Test

@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -188,38 +189,45 @@ final class SwitchableReplica implements Replica {
 
     /** Waits through the stages: whoever came before the replica was there is told of what it applies. */
     @Override
-    public void awaitFirstChange(
+    public Registration awaitFirstChange(
             Keyspace keyspace, KeyRange range, long since, Duration timeout, Consumer<Change> answered) {
         long deadline = nanos.getAsLong() + timeout.toNanos();
         Current now = current.get();
-        behind(now.stage()).awaitFirstChange(keyspace, range, since, timeout, change -> {
-            Duration left = Duration.ofNanos(Math.max(0, deadline - nanos.getAsLong()));
+        CompletableFuture<Registration> later = new CompletableFuture<>();
+        Registration first = behind(now.stage()).awaitFirstChange(keyspace, range, since, timeout, change -> {
+            Duration left = timeUntil(deadline);
             if (change.found() || left.isZero()) {
                 answered.accept(change);
             } else {
-                awaitNextStage(
-                        now,
-                        left,
-                        () -> awaitFirstChange(
-                                keyspace,
-                                range,
-                                since,
-                                Duration.ofNanos(Math.max(0, deadline - nanos.getAsLong())),
-                                answered));
+                later.complete(awaitNextStage(
+                        now, left, () -> awaitFirstChange(keyspace, range, since, timeUntil(deadline), answered)));
             }
         });
+        return both(first, later);
     }
 
-    private void awaitNextStage(Current now, Duration atMost, Runnable then) {
+    private Duration timeUntil(long deadline) {
+        return Duration.ofNanos(Math.max(0, deadline - nanos.getAsLong()));
+    }
+
+    private Registration awaitNextStage(Current now, Duration atMost, Supplier<Registration> then) {
         CompletableFuture<Void> next = new CompletableFuture<>();
         now.waiting().add(next);
         if (current.get() != now) {
             next.complete(null);
         }
-        next.completeOnTimeout(null, atMost.toNanos(), TimeUnit.NANOSECONDS).thenRun(() -> {
-            now.waiting().remove(next);
-            then.run();
-        });
+        CompletableFuture<Registration> later = next.completeOnTimeout(null, atMost.toNanos(), TimeUnit.NANOSECONDS)
+                .whenComplete((reached, canceled) -> now.waiting().remove(next))
+                .thenApply(reached -> then.get());
+        return both(() -> next.cancel(false), later);
+    }
+
+    /** Covers a wait and the wait that may continue it, even if that one begins during the cancellation. */
+    private static Registration both(Registration first, CompletableFuture<Registration> later) {
+        return () -> {
+            first.cancel();
+            later.thenAccept(Registration::cancel);
+        };
     }
 
     @Override
@@ -268,9 +276,10 @@ final class SwitchableReplica implements Replica {
         }
 
         @Override
-        public void awaitFirstChange(
+        public Registration awaitFirstChange(
                 Keyspace keyspace, KeyRange range, long since, Duration timeout, Consumer<Change> answered) {
             answered.accept(new Change(false, since));
+            return Registration.NONE;
         }
 
         @Override

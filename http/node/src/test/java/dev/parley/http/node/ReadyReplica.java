@@ -24,9 +24,10 @@ public record ReadyReplica(StateStore store) implements Replica {
     }
 
     @Override
-    public void awaitFirstChange(
+    public Registration awaitFirstChange(
             Keyspace keyspace, KeyRange range, long since, Duration timeout, Consumer<Change> answered) {
         answered.accept(new Change(false, since));
+        return Registration.NONE;
     }
 
     @Override

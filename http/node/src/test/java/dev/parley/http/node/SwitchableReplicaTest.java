@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.parley.http.server.FixedReplica;
 import dev.parley.http.server.FixedView;
 import dev.parley.http.server.HttpReply;
+import dev.parley.http.server.MeteredReplica;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Submission;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -69,6 +71,39 @@ class SwitchableReplicaTest {
             node.replica().submit(Submission.of(put), PATIENCE);
 
             assertTrue(changed.get());
+        }
+    }
+
+    @Test
+    void aWaitCanBeCanceledInAnyStage() {
+        Supplier<Replica.Registration> wait =
+                () -> replica.awaitFirstChange(Keyspace.KV, WATCHED, 0, Duration.ofHours(1), change -> {});
+        wait.get().cancel();
+        Replica.Registration early = wait.get();
+        replica.read("zookeeper", withoutZooKeeper());
+        try (SingleNode node = SingleNode.start()) {
+            MeteredReplica metered = new MeteredReplica(node.replica());
+            replica.open(metered);
+            Replica.Registration late = wait.get();
+            assertEquals(2, metered.waiting(Keyspace.KV));
+
+            early.cancel();
+            late.cancel();
+            assertEquals(0, metered.waiting(Keyspace.KV));
+        }
+    }
+
+    @Test
+    void anInterruptedWaitLeavesTheReplica() {
+        try (SingleNode node = SingleNode.start()) {
+            MeteredReplica metered = new MeteredReplica(node.replica());
+            replica.open(metered);
+
+            Thread.currentThread().interrupt(); // which is how the watch of a WebSocket is closed
+            assertFalse(replica.awaitChange(Keyspace.KV, WATCHED, 0, Duration.ofHours(1)));
+
+            assertTrue(Thread.interrupted());
+            assertEquals(0, metered.waiting(Keyspace.KV));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.parley.http.etcd;
 
 import com.google.protobuf.ByteString;
+import dev.parley.http.etcd.WatchWaits.SharedWait;
 import dev.parley.http.etcd.message.WatchCreateRequest;
 import dev.parley.http.etcd.message.WatchCreateRequest.FilterType;
 import dev.parley.store.data.KeyRange;
@@ -10,6 +11,7 @@ import dev.parley.store.watch.WatchCursor.Step;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** One watch of a stream. It looks through the history, or rests until its range changes. Guarded by the lock of its session. */
 final class OpenWatch {
@@ -24,11 +26,14 @@ final class OpenWatch {
 
     final WatchCursor cursor;
     Optional<Step.Changed> found = Optional.empty();
-    boolean rests;
-    boolean isAwaitingChange;
 
-    /** Whether the replica is being asked if the watch has missed anything in revisions that were compacted. */
-    boolean isCheckingGap;
+    /** The wait for the next change of the range, if there is one. */
+    @Nullable
+    SharedWait changeWait;
+
+    /** Set while the replica is being asked if the watch has missed anything in revisions that were compacted. */
+    @Nullable
+    SharedWait gapCheck;
 
     long sentNanos;
     private final Runnable end;
@@ -67,7 +72,22 @@ final class OpenWatch {
         return found.map(Step.Changed::revision).orElse(Long.MAX_VALUE);
     }
 
+    /** Forgets a wait that is over. */
+    void forget(SharedWait over) {
+        if (changeWait == over) {
+            changeWait = null;
+        } else {
+            gapCheck = null;
+        }
+    }
+
     void end() {
+        if (changeWait != null) {
+            changeWait.leave(this);
+        }
+        if (gapCheck != null) {
+            gapCheck.leave(this);
+        }
         end.run();
     }
 

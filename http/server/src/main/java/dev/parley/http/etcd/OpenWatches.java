@@ -9,22 +9,31 @@ import dev.parley.http.message.Problem;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
-import dev.parley.store.data.Keyspace;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.ClusterState;
+import dev.parley.store.watch.SharedSteps;
 import dev.parley.store.watch.WatchCursor.Step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.SequencedSet;
+import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
-/** The watches of one stream, and what they have to tell next. Guarded by the lock of their session. */
+/**
+ * The watches of one stream, and what they have to send next. Guarded by the lock of their session.
+ *
+ * <p>A watch is <em>awake</em> when it has to read the history, <em>pending</em> when it has found a revision that is not sent yet, and
+ * otherwise idle in {@link WatchWaits}. Only the client's request for progress touches idle watches, so a change costs in proportion to the
+ * watches that it concerns.
+ */
 final class OpenWatches {
     /** So much is read at once, so that a state is not held for long. */
     static final int BYTES_AT_ONCE = 64 << 10;
@@ -32,17 +41,11 @@ final class OpenWatches {
     /** The heap that a watch takes besides the copies of its keys. */
     private static final int IDLE_WATCH_BYTES = 600;
 
-    /** After it a watch looks again, though nothing changed. The replica remembers one that was canceled for so long. */
+    /** After it a watch looks again, though nothing changed. */
     private static final Duration REST = Duration.ofMinutes(1);
 
-    /** Receives the replica's answers, each on a thread of its own. */
-    interface Waker {
-        /**
-         * @param update must run under the session's lock; returns whether a watch has to look again
-         * @param ended whether the replica will answer no more
-         */
-        void wake(BooleanSupplier update, boolean ended);
-    }
+    private static final Comparator<OpenWatch> SENDING_ORDER =
+            Comparator.comparingLong(OpenWatch::foundRevision).thenComparingLong(watch -> watch.id);
 
     private final Caller caller;
     private final Replica replica;
@@ -51,9 +54,12 @@ final class OpenWatches {
     private final SharedEvents shared;
     private final HeapShare.Part heap;
     private final Duration progressInterval;
-    private final Waker waker;
+    private final Duration restWithProgress;
+    private final WatchWaits waits;
 
     private final Map<Long, OpenWatch> byId = new HashMap<>();
+    private final SequencedSet<OpenWatch> awake = new LinkedHashSet<>(2);
+    private final NavigableSet<OpenWatch> pending = new TreeSet<>(SENDING_ORDER);
     private long nextId;
     private boolean progressAsked;
 
@@ -68,15 +74,17 @@ final class OpenWatches {
             SharedEvents shared,
             HeapShare.Part heap,
             Duration progressInterval,
-            Waker waker) {
+            WatchWaits.Waker waker) {
         this.progressInterval = progressInterval;
+        Duration quarter = progressInterval.dividedBy(4); // a notification is at most so late
+        this.restWithProgress = quarter.compareTo(REST) < 0 ? quarter : REST;
         this.caller = caller;
         this.replica = replica;
         this.messages = messages;
         this.nanos = nanos;
         this.shared = shared;
         this.heap = heap;
-        this.waker = waker;
+        this.waits = new WatchWaits(replica, nanos, waker);
     }
 
     /** @return the answer to the client */
@@ -115,7 +123,9 @@ final class OpenWatches {
             right.run();
         };
         long id = request.getWatchId() != 0 ? request.getWatchId() : freeId();
-        byId.put(id, new OpenWatch(id, request, newest, nanos.getAsLong(), giveBack));
+        OpenWatch watch = new OpenWatch(id, request, newest, nanos.getAsLong(), giveBack);
+        byId.put(id, watch);
+        awake.add(watch);
         return messages.created(id, newest);
     }
 
@@ -145,24 +155,26 @@ final class OpenWatches {
     private boolean remove(long id) {
         OpenWatch watch = byId.remove(id);
         if (watch != null) {
+            awake.remove(watch);
+            pending.remove(watch);
             watch.end();
         }
         return watch != null;
     }
 
     void clear() {
-        byId.values().forEach(OpenWatch::end);
-        byId.clear();
+        List.copyOf(byId.keySet()).forEach(this::remove);
     }
 
     /** The client wants to know up to which revision it has seen everything. */
     void askForProgress() {
         progressAsked = true;
-        byId.values().forEach(watch -> watch.rests = false);
+        awake.addAll(byId.values());
     }
 
-    boolean isAnyAwake() {
-        return byId.values().stream().anyMatch(watch -> !watch.rests);
+    /** Whether the replica has ended a wait since {@link #nextEvents} last ran. */
+    boolean isAnyWoken() {
+        return waits.hasAnswers();
     }
 
     /** What was read is handed to be sent. @return the part of the heap that was taken for it, to be released then */
@@ -184,78 +196,76 @@ final class OpenWatches {
 
     /** The events that come next, of all watches in the order of their revisions. */
     List<WatchResponse> nextEvents() {
+        waits.takeAnswers(awake::add); // first, so that the state has the changes that they announce
         Optional<StateView> newest = replica.view();
         if (newest.isEmpty()) {
             throw EtcdFailure.stopped();
         }
         try (StateView view = newest.get()) {
-            return read(view);
+            List<WatchResponse> next = read(view);
+            waits.register();
+            return next;
         }
     }
 
     private List<WatchResponse> read(StateView view) {
         List<WatchResponse> next = new ArrayList<>();
         long newest = view.position().revision();
+        SharedSteps steps = new SharedSteps(view, newest);
+        endCompacted(view, next);
         int bytes = 0;
-        endCompacted(ClusterState.compactionRevision(view), next);
-        List<OpenWatch> awake = List.copyOf(byId.values());
-        while (bytes < BYTES_AT_ONCE) {
-            awake = awake.stream()
-                    .filter(watch -> !watch.rests && byId.get(watch.id) == watch)
-                    .toList();
-            awake.forEach(watch -> look(watch, view, newest, next));
-            Optional<OpenWatch> first = awake.stream()
-                    .filter(watch -> watch.found.isPresent())
-                    .min(Comparator.comparingLong(OpenWatch::foundRevision));
-            if (first.isEmpty()) {
-                if (isProgressDue() && isAnyCheckingGap()) {
-                    return next; // progress has to wait for the result, which wakes the watch
-                }
-                if (isProgressDue() && wakeThoseBehind(newest)) {
-                    awake = List.copyOf(byId.values());
-                    continue;
-                }
-                notifyOfProgress(newest, next);
+        while (true) {
+            // This also follows the last event: a watch that is up to date must wait before a slow client holds it up.
+            while (!awake.isEmpty()) {
+                look(awake.removeFirst(), steps, newest, next);
+            }
+            if (bytes >= BYTES_AT_ONCE) {
                 return next;
             }
-            for (WatchResponse message : events(first.get(), view)) {
-                next.add(message);
-                bytes += message.getSerializedSize();
+            if (!pending.isEmpty()) {
+                OpenWatch first = pending.removeFirst();
+                for (WatchResponse message : events(first, view)) {
+                    next.add(message);
+                    bytes += message.getSerializedSize();
+                }
+                awake.add(first);
+            } else if (!progressAsked || isAnyCheckingGap()) {
+                return next; // the result of a check wakes its watch, and the progress follows then
+            } else if (!wakeThoseBehind(newest)) {
+                progressAsked = false;
+                next.add(messages.progressOfAll(newest));
             }
-            look(
-                    first.get(),
-                    view,
-                    newest,
-                    next); // a watch that is up to date must know it before a slow client holds it up
         }
-        return next;
     }
 
     /** What was found in an older state may have been compacted since. */
-    private void endCompacted(long compacted, List<WatchResponse> into) {
-        byId.values().stream()
-                .filter(watch -> watch.foundRevision() < compacted)
-                .toList()
-                .forEach(watch -> into.add(gone(watch, compacted)));
+    private void endCompacted(StateView view, List<WatchResponse> into) {
+        long compacted = ClusterState.compactionRevision(view);
+        while (!pending.isEmpty() && pending.first().foundRevision() < compacted) {
+            into.add(gone(pending.first(), compacted));
+        }
     }
 
     /** Goes on to the next revision that the watch wants, if it has found none yet. At the end of the history it rests. */
-    private void look(OpenWatch watch, StateView view, long newest, List<WatchResponse> into) {
-        while (watch.found.isEmpty()) {
-            switch (watch.cursor.step(view, newest)) {
-                case Step.Changed changed -> watch.found = Optional.of(changed);
-                case Step.Passed passed -> {}
-                case Step.AtEnd end -> {
-                    rest(watch);
-                    return;
-                }
-                case Step.Gone(long compacted) -> {
-                    if (watch.isAwaitingChange) {
-                        checkGap(watch);
-                    } else {
-                        into.add(gone(watch, compacted));
-                    }
-                    return;
+    private void look(OpenWatch watch, SharedSteps steps, long newest, List<WatchResponse> into) {
+        if (watch.found.isPresent()) {
+            return;
+        }
+        switch (steps.advance(watch.cursor)) {
+            case Step.Changed changed -> {
+                watch.found = Optional.of(changed);
+                pending.add(watch);
+            }
+            case Step.Passed passed -> throw new IllegalStateException("the cursor stopped halfway");
+            case Step.AtEnd end -> {
+                notifyIfSilent(watch, newest, into);
+                rest(watch);
+            }
+            case Step.Gone(long compacted) -> {
+                if (watch.changeWait != null) {
+                    checkGap(watch);
+                } else {
+                    into.add(gone(watch, compacted));
                 }
             }
         }
@@ -267,14 +277,9 @@ final class OpenWatches {
     }
 
     private void rest(OpenWatch watch) {
-        watch.rests = true;
-        if (watch.isAwaitingChange) {
-            return;
+        if (watch.changeWait == null) {
+            watch.changeWait = waits.join(watch, watch.wantsProgress ? restWithProgress : REST);
         }
-        watch.isAwaitingChange = true;
-        Duration quarter = progressInterval.dividedBy(4); // a notification is at most so late
-        Duration timeout = watch.wantsProgress && quarter.compareTo(REST) < 0 ? quarter : REST;
-        awaitChange(watch, timeout, () -> watch.isAwaitingChange = false);
     }
 
     /**
@@ -282,61 +287,27 @@ final class OpenWatches {
      * has been following them for the watch, so it can tell whether any of them changed the range.
      */
     private void checkGap(OpenWatch watch) {
-        watch.rests = true;
-        if (!watch.isCheckingGap) {
-            watch.isCheckingGap = true;
-            awaitChange(watch, Duration.ZERO, () -> watch.isCheckingGap = false);
+        if (watch.gapCheck == null) {
+            watch.gapCheck = waits.join(watch, Duration.ZERO);
         }
     }
 
     private boolean isAnyCheckingGap() {
-        return byId.values().stream().anyMatch(watch -> watch.isCheckingGap);
-    }
-
-    /** @param answered runs under the session's lock, before the watch looks again */
-    private void awaitChange(OpenWatch watch, Duration timeout, Runnable answered) {
-        long began = nanos.getAsLong();
-        replica.awaitFirstChange(
-                Keyspace.KV, watch.cursor.watch().range(), watch.cursor.next() - 1, timeout, change -> {
-                    boolean ended = !change.found() && nanos.getAsLong() - began < timeout.toNanos() / 2;
-                    BooleanSupplier update = () -> {
-                        answered.run();
-                        watch.cursor.skip(change.unchangedUpTo());
-                        watch.rests = false;
-                        return byId.get(watch.id) == watch;
-                    };
-                    // The replica's own thread calls, and must not wait for the lock, which is held while history is
-                    // read.
-                    Thread.ofVirtual().name("parley-etcd-watch").start(() -> waker.wake(update, ended));
-                });
-    }
-
-    private boolean isProgressDue() {
-        long now = nanos.getAsLong();
-        return progressAsked || byId.values().stream().anyMatch(watch -> watch.isSilent(now, progressInterval));
+        return byId.values().stream().anyMatch(watch -> watch.gapCheck != null);
     }
 
     /** A watch that rests since an older state may not know yet of a change. @return whether there is such a watch */
     private boolean wakeThoseBehind(long newest) {
-        List<OpenWatch> behind = byId.values().stream()
-                .filter(watch -> watch.cursor.next() <= newest)
-                .toList();
-        behind.forEach(watch -> watch.rests = false);
-        return !behind.isEmpty();
+        byId.values().stream().filter(watch -> watch.cursor.next() <= newest).forEach(awake::add);
+        return !awake.isEmpty();
     }
 
-    /** When every watch has sent all up to this revision. */
-    private void notifyOfProgress(long revision, List<WatchResponse> into) {
-        if (progressAsked) {
-            progressAsked = false;
-            into.add(messages.progressOfAll(revision));
-        }
+    /** @param revision up to which the watch has sent everything */
+    private void notifyIfSilent(OpenWatch watch, long revision, List<WatchResponse> into) {
         long now = nanos.getAsLong();
-        for (OpenWatch watch : byId.values()) {
-            if (watch.isSilent(now, progressInterval)) {
-                watch.sentNanos = now;
-                into.add(messages.progress(watch.id, revision));
-            }
+        if (watch.isSilent(now, progressInterval)) {
+            watch.sentNanos = now;
+            into.add(messages.progress(watch.id, revision));
         }
     }
 

@@ -174,9 +174,13 @@ final class WaitingKeys {
 
     private void awaitChange(Key key, long since, Patience patience) {
         CompletableFuture<Replica.Change> change = new CompletableFuture<>();
-        store.replica(patience.scope())
+        Replica.Registration registration = store.replica(patience.scope())
                 .awaitFirstChange(Keyspace.KV, KeyRange.single(key), since, READ_EVERY, change::complete);
-        patience.awaitOthers(change);
+        try {
+            patience.awaitOthers(change);
+        } finally {
+            registration.cancel();
+        }
     }
 
     private static Optional<Item> justBefore(StateView view, WaitingKey waiting) {

@@ -10,9 +10,9 @@ import dev.parley.store.storage.DamagedTables;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,8 +37,8 @@ final class WatchSession implements AutoCloseable {
     /** Of the heap, taken for the events that are being sent. */
     private long leavingBytes;
 
-    private boolean sending;
-    private boolean closed;
+    private final AtomicBoolean sending = new AtomicBoolean();
+    private volatile boolean closed;
 
     WatchSession(
             Replica replica,
@@ -65,6 +65,9 @@ final class WatchSession implements AutoCloseable {
             while (!closed && isFull()) {
                 answersTaken.awaitUninterruptibly();
             }
+            if (closed) {
+                return;
+            }
             switch (request.getRequestCase()) {
                 case CREATE_REQUEST -> answers.add(watches.open(request.getCreateRequest()));
                 case CANCEL_REQUEST ->
@@ -76,6 +79,9 @@ final class WatchSession implements AutoCloseable {
                 case REQUEST_NOT_SET -> {}
             }
             sendWhatIsThere();
+        } catch (RuntimeException failure) {
+            close(); // a failed read has dropped its events, so the sending thread must not continue after them
+            throw failure;
         } finally {
             lock.unlock();
         }
@@ -86,10 +92,9 @@ final class WatchSession implements AutoCloseable {
                 || answers.stream().mapToLong(WatchResponse::getSerializedSize).sum() >= OpenWatches.BYTES_AT_ONCE;
     }
 
-    /** Called with the lock. */
+    /** Starts the sending thread unless it runs. Needs no lock. */
     private void sendWhatIsThere() {
-        if (!sending && !closed) {
-            sending = true;
+        if (!closed && sending.compareAndSet(false, true)) {
             Thread.ofVirtual().name("parley-etcd-watch").start(this::send);
         }
     }
@@ -127,11 +132,13 @@ final class WatchSession implements AutoCloseable {
             exchange.scope().heap().release(leavingBytes); // of what was sent
             leavingBytes = 0;
             List<WatchResponse> next = nextAnswers();
-            while (next.isEmpty() && watches.isAnyAwake()) {
-                next = nextAnswers(); // something changed after the state that was read
-            }
-            sending = !next.isEmpty();
             leavingBytes = watches.takeGatheredBytes();
+            if (next.isEmpty()) {
+                sending.set(false);
+                if (watches.isAnyWoken()) {
+                    sendWhatIsThere(); // the waker may have counted on this thread
+                }
+            }
             return next;
         } finally {
             lock.unlock();
@@ -145,21 +152,15 @@ final class WatchSession implements AutoCloseable {
             answersTaken.signalAll();
             return all;
         }
-        return watches.nextEvents();
+        // Closing drops unsent events. A progress notification would make the client resume after them.
+        return closed ? List.of() : watches.nextEvents();
     }
 
-    private void wake(BooleanSupplier update, boolean ended) {
+    private void wake(boolean ended) {
         if (ended) {
-            end(EtcdFailure.stopped());
-            return;
-        }
-        lock.lock();
-        try {
-            if (update.getAsBoolean()) {
-                sendWhatIsThere();
-            }
-        } finally {
-            lock.unlock();
+            Thread.ofVirtual().name("parley-etcd-watch").start(() -> end(EtcdFailure.stopped()));
+        } else {
+            sendWhatIsThere();
         }
     }
 

@@ -96,9 +96,9 @@ class LockCallsTest {
         }
 
         @Override
-        public void awaitFirstChange(
+        public Registration awaitFirstChange(
                 Keyspace keyspace, KeyRange range, long since, Duration timeout, Consumer<Change> answered) {
-            node.replica().awaitFirstChange(keyspace, range, since, timeout, answered);
+            return node.replica().awaitFirstChange(keyspace, range, since, timeout, answered);
         }
 
         @Override

@@ -3,6 +3,7 @@ package dev.parley.http.etcd;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -51,6 +52,8 @@ class WatchSessionTest {
     private final ReentrantLock views = new ReentrantLock();
     private final BlockingQueue<WatchResponse> sent = new LinkedBlockingQueue<>();
     private final Semaphore taken = new Semaphore(0);
+    private volatile Consumer<Consumer<Replica.Change>> onWait = resting::add;
+    private volatile Thread sender;
     private final WatchSession session = new WatchSession(
             new Told(),
             new Headers(node()),
@@ -83,9 +86,10 @@ class WatchSessionTest {
         }
 
         @Override
-        public void awaitFirstChange(
+        public Registration awaitFirstChange(
                 Keyspace keyspace, KeyRange range, long since, Duration timeout, Consumer<Change> answered) {
-            resting.add(answered);
+            onWait.accept(answered);
+            return Registration.NONE;
         }
 
         @Override
@@ -116,6 +120,7 @@ class WatchSessionTest {
 
         @Override
         public void send(Message message) {
+            sender = Thread.currentThread();
             sent.add((WatchResponse) message);
             taken.acquireUninterruptibly();
         }
@@ -252,6 +257,54 @@ class WatchSessionTest {
         long later = put("a", 1); // the other watch had sent everything, so it goes on
         resting.take().accept(new Replica.Change(true, later - 1));
         assertEquals(later, next().getEvents(0).getKv().getModRevision());
+    }
+
+    @Test
+    void aChangeThatArrivesWhileTheSendingThreadEndsIsSent() throws Exception {
+        long before = put("first", 1);
+        onWait = answered -> {
+            onWait = resting::add;
+            answered.accept(new Replica.Change(true, put("a", 1) - 1));
+        };
+        taken.release(1_000);
+        watch("a", 0);
+
+        assertTrue(next().getCreated());
+        assertEquals(before + 1, next().getEvents(0).getKv().getModRevision());
+    }
+
+    @Test
+    void aClosedStreamReportsNoProgressBeyondItsLastEvent() throws Exception {
+        long first = put("a", OpenWatches.BYTES_AT_ONCE);
+        put("a", 1);
+        watch("a", first);
+        assertTrue(next().getCreated());
+        session.take(PROGRESS); // reads only the first event
+        session.close();
+
+        assertEquals(List.of(first), remainingRevisions());
+    }
+
+    @Test
+    void nothingFollowsTheEventsThatAFailedReadHasDropped() throws Exception {
+        watch("a", put("a", 1));
+        assertTrue(next().getCreated());
+        onWait = answered -> {
+            throw EtcdFailure.stopped();
+        };
+        assertThrows(EtcdFailure.class, () -> session.take(PROGRESS));
+        onWait = resting::add;
+        put("a", 1);
+        session.take(PROGRESS);
+
+        assertEquals(List.of(), remainingRevisions());
+    }
+
+    /** Lets the blocked sending thread finish, and returns the revisions of its further messages. */
+    private List<Long> remainingRevisions() throws InterruptedException {
+        taken.release(1_000);
+        assertTrue(sender.join(Duration.ofMinutes(1)));
+        return sent.stream().map(response -> response.getHeader().getRevision()).toList();
     }
 
     @Test

@@ -300,9 +300,10 @@ class EtcdClientsTest {
         }
 
         @Override
-        public void awaitFirstChange(
+        public Registration awaitFirstChange(
                 Keyspace keyspace, KeyRange range, long since, Duration timeout, Consumer<Change> answered) {
             // Nothing changes.
+            return Registration.NONE;
         }
 
         @Override

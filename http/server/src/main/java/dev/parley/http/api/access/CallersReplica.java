@@ -158,9 +158,9 @@ public record CallersReplica(Replica replica, AccessControl access, Caller calle
     }
 
     @Override
-    public void awaitFirstChange(
+    public Registration awaitFirstChange(
             Keyspace keyspace, KeyRange range, long since, Duration timeout, Consumer<Change> answered) {
-        replica.awaitFirstChange(keyspace, range, since, timeout, answered);
+        return replica.awaitFirstChange(keyspace, range, since, timeout, answered);
     }
 
     @Override

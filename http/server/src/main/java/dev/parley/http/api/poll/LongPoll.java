@@ -2,6 +2,7 @@ package dev.parley.http.api.poll;
 
 import com.google.common.collect.Interner;
 import com.google.common.collect.Interners;
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.parley.http.api.read.ClientReplica;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
@@ -18,9 +19,8 @@ import java.io.EOFException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -30,6 +30,9 @@ import java.util.function.Supplier;
 public final class LongPoll {
     /** How often a wait checks whether the node stops or the client is gone. */
     private static final Duration CHECK_EVERY = Duration.ofMillis(500);
+
+    /** A wait stays registered for as long as it has polls, so idle polls cause no work on the replica's thread. */
+    private static final Duration UNTIL_CANCELED = Duration.ofDays(100 * 365);
 
     /** Thousands of clients poll the same key ranges. Interning lets them share one copy of those ranges while they wait. */
     private static final Interner<SharedWaits.Subject> SUBJECTS = Interners.newWeakInterner();
@@ -221,45 +224,35 @@ public final class LongPoll {
     }
 
     /**
+     * Returns when there may be a change, when no time is left, or when the node stops.
+     *
      * @param goesOn is asked after each {@link #CHECK_EVERY} without a change
      * @return whether there may be a change
      */
     private boolean awaitChange(
             Keyspace keyspace, List<KeyRange> ranges, long seen, LongSupplier nanosLeft, BooleanSupplier goesOn) {
-        long unchangedUpTo = seen;
-        for (long left; (left = nanosLeft.getAsLong()) > 0 && !stopping.getAsBoolean(); ) {
-            Duration slice = Duration.ofNanos(Math.min(left, CHECK_EVERY.toNanos()));
-            Replica.Change change = firstChange(keyspace, ranges, unchangedUpTo, slice);
-            if (change.found()) {
-                return true;
-            }
-            unchangedUpTo = change.unchangedUpTo();
-            if (!goesOn.getAsBoolean()) {
-                break;
-            }
-        }
-        return false;
-    }
-
-    /** Waits until one of the ranges has changed, or all of them have timed out. */
-    private Replica.Change firstChange(Keyspace keyspace, List<KeyRange> ranges, long since, Duration timeout) {
-        CompletableFuture<Replica.Change> first = new CompletableFuture<>();
-        AtomicInteger waiting = new AtomicInteger(ranges.size());
-        AtomicLong unchangedUpTo = new AtomicLong(Long.MAX_VALUE);
-        for (KeyRange range : ranges) {
-            replica.awaitFirstChange(keyspace, range, since, timeout, change -> {
-                unchangedUpTo.accumulateAndGet(change.unchangedUpTo(), Math::min);
-                if (change.found()) {
-                    first.complete(new Replica.Change(true, since));
-                } else if (waiting.decrementAndGet() == 0) {
-                    first.complete(new Replica.Change(false, unchangedUpTo.get()));
+        CountDownLatch changed = new CountDownLatch(1);
+        List<Replica.Registration> registrations = ranges.stream()
+                .map(range -> replica.awaitFirstChange(keyspace, range, seen, UNTIL_CANCELED, change -> {
+                    if (change.found()) {
+                        changed.countDown();
+                    }
+                }))
+                .toList();
+        try {
+            for (long left; (left = nanosLeft.getAsLong()) > 0 && !stopping.getAsBoolean(); ) {
+                long slice = Math.min(left, CHECK_EVERY.toNanos());
+                if (Uninterruptibles.awaitUninterruptibly(changed, slice, TimeUnit.NANOSECONDS)) {
+                    return true;
                 }
-            });
+                if (!goesOn.getAsBoolean()) {
+                    break;
+                }
+            }
+            return false;
+        } finally {
+            registrations.forEach(Replica.Registration::cancel);
         }
-        // A replica whose thread is stuck must not hold the request beyond its deadline.
-        long limit = timeout.plus(CHECK_EVERY).toNanos();
-        return first.completeOnTimeout(new Replica.Change(false, since), limit, TimeUnit.NANOSECONDS)
-                .join();
     }
 
     private static Answer answer(OpenRead read, Duration wait, Function<OpenRead, Answer> evaluate) {

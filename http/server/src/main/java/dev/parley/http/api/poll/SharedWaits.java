@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Lets long polls for the same ranges share one wait at the replica. All instances of an application poll the same layers, and thousands of
- * separate waits would keep the replica's thread busy with renewing them. Thread-safe.
+ * separate waits would keep the replica's thread busy after each change. Thread-safe.
  *
  * <p>The first poll starts a group, whose thread waits for the change and then resumes the members. A later poll joins the group if it has
  * read a revision at or after the one from which the group waits, because only then does the group notice every change that the poll has not

@@ -67,10 +67,10 @@ public record ClientReplica(Replica replica, ConfigClient client, ClientMap.Read
 
     /** Who waits for a path's trail is told of its stable value, too. */
     @Override
-    public void awaitFirstChange(
+    public Registration awaitFirstChange(
             Keyspace keyspace, KeyRange range, long since, Duration timeout, Consumer<Change> answered) {
         Keyspace awaited = keyspace == Keyspace.CONFIG ? Keyspace.CONFIG_TRAIL : keyspace;
-        replica.awaitFirstChange(awaited, range, since, timeout, answered);
+        return replica.awaitFirstChange(awaited, range, since, timeout, answered);
     }
 
     @Override

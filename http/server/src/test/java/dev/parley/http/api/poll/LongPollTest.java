@@ -1,14 +1,19 @@
 package dev.parley.http.api.poll;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.http.server.HttpReply;
+import dev.parley.http.server.MeteredReplica;
 import dev.parley.http.server.TestServer;
+import dev.parley.store.data.Keyspace;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -164,6 +169,20 @@ class LongPollTest {
             closing.get("/v1/kv/x", "If-None-Match: \"0\"", "Prefer: wait=1");
             closing.http().close();
             assertEquals(404, soon(waiting).status());
+        }
+    }
+
+    @Test
+    void aPollWhoseClientHangsUpLeavesTheReplica() throws IOException {
+        MeteredReplica replica = new MeteredReplica(server.node().replica());
+        String request =
+                "GET /v1/kv/poll/left HTTP/1.1\r\nHost: localhost\r\nIf-None-Match: \"0\"\r\nPrefer: wait=300\r\n\r\n";
+        try (TestServer metered = TestServer.listen(replica, List.of(), Set.of())) {
+            try (Socket client = metered.connect()) {
+                client.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+                await().atMost(1, TimeUnit.MINUTES).until(() -> replica.waiting(Keyspace.KV) == 1);
+            }
+            await().atMost(1, TimeUnit.MINUTES).until(() -> replica.waiting(Keyspace.KV) == 0);
         }
     }
 }

@@ -33,9 +33,9 @@ record CountingReplica(Replica replica, AtomicInteger logRequests) implements Re
     }
 
     @Override
-    public void awaitFirstChange(
+    public Registration awaitFirstChange(
             Keyspace keyspace, KeyRange range, long since, Duration timeout, Consumer<Change> answered) {
-        replica.awaitFirstChange(keyspace, range, since, timeout, answered);
+        return replica.awaitFirstChange(keyspace, range, since, timeout, answered);
     }
 
     @Override
