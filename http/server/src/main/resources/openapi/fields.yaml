@@ -364,7 +364,7 @@ schemas:
     applied: The number of clients that have applied the new value
     rejected: The number of clients that have rejected the new value
     silent: The number of clients that have read the new value without reporting
-    left: The number of clients that have shut down cleanly
+    left: The number of clients that have announced their end
     vanished: The number of clients that have stopped reporting
   RolloutHealth:
     status: passing, failing or inconclusive
@@ -376,7 +376,7 @@ schemas:
     node: The node that last served the instance
     last_seen: When the instance last had an open request
     state: current, behind, canary, rejected, unknown or gone
-    reason: Why the instance rejected its configuration
+    reason: Why the instance rejected its configuration or has no verdict yet
   LayerRollout:
     id: The id of the roll-out
     state: running, paused or stopped
@@ -442,7 +442,7 @@ schemas:
     id: The id of the roll-out
     state: running, paused, finished, stopped (automatically) or aborted (by an operator)
     reason: Why the roll-out is in this state
-    cause: "Why the roll-out is paused: operator, freeze, protection, no-readers, vanished, untried, health-query or census"
+    cause: "Why the roll-out is paused: operator, freeze, protection, no-readers, vanished, departures, untried, health-query or census"
     stage: The number of the current stage
     stage_left: The time until the current stage ends
     stages: The stages, 1 to 20; each adds clients to those of the earlier ones

@@ -116,7 +116,7 @@ configuration:
   GET /v1/config-apps:
     {id: listApplications, does: List the applications and their profiles, query: [read], 200: ApplicationList}
   GET /v1/config-apps/<application>:
-    {id: getApplicationConfig, does: Read the merged layers of an application, needs: "Each layer with entries needs `read config`, and decrypting its secrets needs `read secret`.", ask: "/v1/config-apps/orders?profiles=prod", query: [profiles, as, secrets, client, revision, read], headers: [Parley-Client, Parley-Session, Parley-Verdict, Parley-Running, Parley-Reason, Parley-Overrides, Parley-Uses, Parley-Snapshot, If-None-Match, Prefer], answer headers: [ETag, Parley-Stable, Parley-Missing, Parley-Rollouts, Preference-Applied], 200: {application/json: ConfigValues, application/yaml: text, text/plain: text}, 304: none}
+    {id: getApplicationConfig, does: Read the merged layers of an application, needs: "Each layer with entries needs `read config`, and decrypting its secrets needs `read secret`.", ask: "/v1/config-apps/orders?profiles=prod", query: [profiles, as, secrets, client, revision, read], headers: [Parley-Client, Parley-Session, Parley-Verdict, Parley-Running, Parley-Reason, Parley-Ending, Parley-Parent, Parley-Overrides, Parley-Uses, Parley-Snapshot, If-None-Match, Prefer], answer headers: [ETag, Parley-Stable, Parley-Missing, Parley-Rollouts, Preference-Applied], 200: {application/json: ConfigValues, application/yaml: text, text/plain: text}, 304: none}
   GET /spring/<file>:
     {id: getSpringFile, does: "Read an application's merged layers as one YAML, properties or JSON file", needs: "Each layer with entries needs `read config`, and decrypting its secrets needs `read secret`.", ask: /spring/orders-prod.yml, headers: [Parley-Client, X-Config-Token, If-None-Match, Prefer], answer headers: [ETag, Preference-Applied, Parley-Consistency, Age], 200: {application/json: ConfigValues, text/plain: text}, 304: none}
   GET /spring/<application>/<profiles>:
@@ -170,7 +170,7 @@ configuration:
   GET /v1/config-trials:
     {id: listTrials, does: List the roll-outs that have reached a client, needs: "The request needs `read config` on the path or the whole prefix.", ask: "/v1/config-trials?prefix=db/&client=web-1", query: [path, prefix, client, revision, read], headers: [Parley-Client], 200: TrialList}
   POST /v1/config-trials:
-    {id: reportTrial, does: Report an instance's health during a roll-out, needs: "The report needs `read config` on a path of the roll-out.", query: [timeout], headers: [Parley-Client], body: TrialReport, example: {rollout: 1, client: "web-1,zone=a", session: 5f0c2a, status: healthy}, 200: TrialState}
+    {id: reportTrial, does: Report an instance's health during a roll-out, needs: "The report needs `read config` on a path of the roll-out.", query: [timeout], headers: [Parley-Client, Parley-Ending], body: TrialReport, example: {rollout: 1, client: "web-1,zone=a", session: 5f0c2a, status: healthy}, 200: TrialState}
   GET /v1/config-rollouts/<id>:
     {id: getRollout, does: Show a roll-out, ask: /v1/config-rollouts/1, query: [status, limit, read], 200: Rollout}
   GET /v1/config-rollouts:

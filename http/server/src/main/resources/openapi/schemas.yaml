@@ -104,7 +104,9 @@ headers:
   Parley-Session: A random name for this run of the client; a client that sends this header must keep reporting during roll-outs
   Parley-Verdict: "How the instance is doing with the version in If-None-Match: trying, healthy, rejected or leaving"
   Parley-Running: The ETag of the last version that the program ran well
-  Parley-Reason: Why the instance rejects the version, percent-encoded
+  Parley-Reason: Why the instance rejects the version or is still trying it, percent-encoded
+  Parley-Ending: The word orderly, if a leaving instance knows that it is not failing
+  Parley-Parent: In a forked worker, the session of its parent, or another name that all workers of that parent share
   Parley-Overrides: The variables for which the program's own environment wins, separated by commas
   Parley-Uses: The dotted name below which the program reads its values, percent-encoded
   Parley-Snapshot: With revision, the ETag of the poll whose values are read again in another form

@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -44,7 +45,8 @@ public final class RolloutReaders implements ClientMap.Reader {
      *
      * @param target empty for clients that read paths without layers, and below format level 12
      */
-    private record Group(long rollout, long since, boolean hasSessions, String target, TrialStatus status) {}
+    private record Group(
+            long rollout, long since, boolean hasSessions, String target, String uses, TrialStatus status) {}
 
     /** @param session empty for a client that reports only once */
     private record Seen(long rollout, String client, String session, int target, boolean isHidden) {}
@@ -62,25 +64,27 @@ public final class RolloutReaders implements ClientMap.Reader {
 
     @Override
     public void read(long rollout, ConfigClient client, long since) {
-        read(rollout, client, "", since);
-    }
-
-    /** @param session empty for a client that reports only once */
-    public void read(long rollout, ConfigClient client, String session, long since) {
-        note(rollout, client, session, since, "", TrialStatus.OFFERED);
+        note(rollout, client, "", since, "", "", TrialStatus.OFFERED);
     }
 
     /** Records that an instance of a target was sent the value, or with {@link TrialStatus#HIDDEN} that the value no longer reaches it. */
-    public void note(long rollout, ConfigClient client, String session, long since, String target, TrialStatus status) {
+    public void note(
+            long rollout,
+            ConfigClient client,
+            String session,
+            long since,
+            String target,
+            String uses,
+            TrialStatus status) {
         if (seenBytes.get() >= SEEN_BYTES_MAX) {
             forget();
         }
         boolean isHidden = status == TrialStatus.HIDDEN;
-        Seen reader = new Seen(rollout, client.name(), session, target.hashCode(), isHidden);
+        Seen reader = new Seen(rollout, client.name(), session, Objects.hash(target, uses), isHidden);
         if (seen.add(reader)) {
-            seen.remove(new Seen(rollout, client.name(), session, target.hashCode(), !isHidden));
-            seenBytes.addAndGet(CLIENT_BYTES + client.name().length() + session.length());
-            add(new Group(rollout, since, !session.isEmpty(), target, status), List.of(reader));
+            seen.remove(new Seen(rollout, client.name(), session, Objects.hash(target, uses), !isHidden));
+            seenBytes.addAndGet(CLIENT_BYTES + client.name().length() + session.length() + uses.length());
+            add(new Group(rollout, since, !session.isEmpty(), target, uses, status), List.of(reader));
             sendNext();
         }
     }
@@ -137,10 +141,10 @@ public final class RolloutReaders implements ClientMap.Reader {
         List<String> sessions = clients.stream().map(Seen::session).toList();
         if (!group.target().isEmpty()) {
             return new RolloutCommand.NoteInstances(
-                    group.rollout(), group.since(), group.target(), group.status(), names, sessions);
+                    group.rollout(), group.since(), group.target(), group.status(), names, sessions, group.uses());
         }
         return group.hasSessions()
-                ? new RolloutCommand.NoteSessions(group.rollout(), group.since(), names, sessions)
+                ? new RolloutCommand.NoteSessions(group.rollout(), group.since(), names, sessions, group.uses())
                 : new NoteReaders(group.rollout(), group.since(), names);
     }
 

@@ -4,6 +4,7 @@ import com.google.common.hash.Hashing;
 import dev.parley.store.data.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -150,6 +151,20 @@ public final class SealingKeys {
             secret = openText(source, secret);
         }
         return seal(layer, secret, random);
+    }
+
+    /** The plain texts of those secrets in a stored value that this node can open. */
+    public List<String> secretsIn(String layer, Bytes json) {
+        List<String> secrets = new ArrayList<>();
+        SealedText.replace(json, text -> {
+            try {
+                secrets.add(openText(layer, text));
+            } catch (SealingFailure unreadable) {
+                // The value's other secrets may have been sealed with another key.
+            }
+            return text;
+        });
+        return secrets;
     }
 
     /** The ids of the keys, starting with the key that seals. */

@@ -16,7 +16,7 @@ const ROLLOUTS = '/v1/config-rollouts';
 const COMMANDS = { running: ['Pause', 'Finish', 'Abort'], paused: ['Continue', 'Finish', 'Abort'] };
 const CONSEQUENCES = {
   Pause: 'The instances keep their current values, and no further stage starts.',
-  Continue: 'The current stage continues for its remaining time, without the instances that have vanished or left. A health query must still pass.',
+  Continue: 'The current stage continues for its remaining time, without the instances that have vanished or left. A canary that takes over starts from the beginning. A health query must still pass.',
   Finish: 'All instances get the new values at once.',
   Abort: 'All instances return to the previous values at once.',
 };

@@ -23,7 +23,8 @@ export function rolloutCard(service, json, view) {
     ['running', 'paused'].includes(state) && untriedInRollout(rollout),
     stageList(rollout),
     targetSummary(rollout, service.app),
-    h('p.soft', `Reached ${count(clients.read, 'instance')}: ${number(clients.applied)} applied, ${number(clients.rejected)} rejected, ${number(clients.silent)} silent`));
+    h('p.soft', `Reached ${count(clients.read, 'instance')}: ${number(clients.applied)} applied, ${number(clients.rejected)} rejected, ${number(clients.silent)} silent`,
+      clients.left > 0 && `, ${number(clients.left)} left`));
 }
 
 export function reviewCard(service, json, view) {

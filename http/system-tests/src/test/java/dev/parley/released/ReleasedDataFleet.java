@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Two services whose instances, {@code parley run} of version 1.0 and of today, keep running while their cluster is upgraded from 1.0.
+ * Two services whose instances, {@code parley run} of a release and of today, keep running while their cluster is upgraded.
  * Roll-outs of {@code pool} span the upgrade, and one of {@code timeout} follows it. The profiles {@code eu} and {@code us} override
  * {@code timeout}.
  */
@@ -46,24 +46,71 @@ final class ReleasedDataFleet implements AutoCloseable {
                         .anyMatch(service -> item.path("prefix").asText().startsWith(service + "/"));
     }
 
-    /** Leaves a good and a bad roll-out running, each with a canary of either version. */
-    void startBeforeUpgrade(String releasedBuild) throws IOException {
+    private void storeLayers() {
         String layers = changes(1, "prod/pool", "prod/timeout", "eu/timeout", "us/timeout");
         ReleasedDataNode.await(
                 "first release",
                 () -> node.sendJson("POST", "/v1/config-releases", "{" + layers + "}")
                                 .status()
                         != 503);
+    }
+
+    /** Leaves a roll-out to one of two instances running in each service. Neither canary is ready, which holds the stages. */
+    void startWithTargets(String releasedBuild) throws IOException {
+        storeLayers();
+        for (String service : SERVICES) {
+            for (String zone : List.of("a", "b")) {
+                start(service + "-" + zone, releasedBuild, service + "/prod", "zone=" + zone);
+                instance(service + "-" + zone).makeUnready("2-1");
+            }
+        }
+        awaitFirstReports();
+        awaitCensus();
+        String plan = """
+        {"changes":[{"path":"%s/prod/pool","value":2}],"stages":[{"instances":1,"for":"5s"}]}""";
+        good = startRollout(plan.formatted("tickets"));
+        bad = startRollout(plan.formatted("seats"));
+        canaryOf(good).awaitRunning("2-1");
+        canaryOf(bad).awaitRunning("2-1");
+    }
+
+    void assertRolloutsEndByTodaysRules() throws IOException {
+
+        instance("tickets-a").makeReady("2-1");
+        instance("tickets-b").makeReady("2-1");
+        assertEnds(good, "finished");
+        assertRan(List.of("1-1", "2-1"), "tickets-a", "tickets-b");
+
+        // A released client does not say how it ends. Released nodes would hand the value to the other instance.
+        ReleasedDataInstance canary = canaryOf(bad);
+        String other = canary.name().equals("seats-a") ? "seats-b" : "seats-a";
+        canary.stop();
+        assertEnds(bad, "paused");
+        assertEquals("departures", rollout(bad).path("cause").asText());
+        assertRan(List.of("1-1"), other);
+
+        assertEquals(200, node.send("POST", ROLLOUTS + "/" + bad + ":continue").status());
+        instance(other).awaitRunning("2-1");
+        instance(other).killProgram();
+        assertEnds(bad, "stopped");
+        assertRan(List.of("1-1", "2-1", "1-1"), other);
+    }
+
+    private ReleasedDataInstance canaryOf(String id) {
+        awaitWhileRunning(id, rollout -> rollout.path("reports").size() == 1);
+        return instance(rollout(id).at("/reports/0/client").asText());
+    }
+
+    /** Leaves a good and a bad roll-out of version 1.0 running, each with a canary of either version. */
+    void startBeforeUpgrade(String releasedBuild) throws IOException {
+        storeLayers();
         for (String service : SERVICES) {
             start(service + "-today", ReleasedDataNode.today(), service + "/prod,eu", "zone=a");
             start(service + "-a", releasedBuild, service + "/prod", "zone=a");
             start(service + "-b", releasedBuild, service + "/prod", "zone=b");
         }
         start("tickets-us", releasedBuild, "tickets/prod,us", "zone=b");
-        instances.values().forEach(instance -> instance.awaitRunning("1-1"));
-        ReleasedDataNode.await(
-                "first report of every instance",
-                () -> node.get("/v1/config-acks").findValuesAsText("client").containsAll(instances.keySet()));
+        awaitFirstReports();
 
         // A canary that is not ready holds the stage for as long as the upgrade takes.
         instance("tickets-a").makeUnready("2-1");
@@ -102,13 +149,7 @@ final class ReleasedDataFleet implements AutoCloseable {
 
     /** All instances that can try this value are of version 1.0. */
     void assertReleasedClientsGetTodaysRules() throws IOException {
-        ReleasedDataNode.await("census of both services", () -> {
-            JsonNode targets = plannedTargets();
-            return targets.findValues("instances").stream()
-                            .filter(count -> count.asInt() == 2)
-                            .count()
-                    == SERVICES.size();
-        });
+        awaitCensus();
         Map<ReleasedDataInstance, String> newValues = Map.of(
                 instance("tickets-a"), "2-2",
                 instance("tickets-b"), "2-2",
@@ -152,6 +193,23 @@ final class ReleasedDataFleet implements AutoCloseable {
                 Set.copyOf(rollout(id).path("reports").findValuesAsText("client")),
                 "the instances that had a say");
         assertRan(List.of("1-1", "2-1"), "tickets-today");
+    }
+
+    private void awaitFirstReports() {
+        instances.values().forEach(instance -> instance.awaitRunning("1-1"));
+        ReleasedDataNode.await(
+                "first report of every instance",
+                () -> node.get("/v1/config-acks").findValuesAsText("client").containsAll(instances.keySet()));
+    }
+
+    private void awaitCensus() {
+        ReleasedDataNode.await("census of both services", () -> {
+            JsonNode targets = plannedTargets();
+            return targets.findValues("instances").stream()
+                            .filter(count -> count.asInt() == 2)
+                            .count()
+                    == SERVICES.size();
+        });
     }
 
     private static String timeoutRollout() {

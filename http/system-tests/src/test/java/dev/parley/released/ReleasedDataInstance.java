@@ -72,9 +72,17 @@ final class ReleasedDataInstance implements AutoCloseable {
         Files.delete(directory.resolve("unready-" + values));
     }
 
+    void stop() {
+        run.stop();
+    }
+
+    void killProgram() {
+        ProcessHandle.of(Long.parseLong(lines("pid").getFirst())).orElseThrow().destroyForcibly();
+    }
+
     /** Kills the program, and waits until {@code run} has reported that and ended. */
     void crash() {
-        ProcessHandle.of(Long.parseLong(lines("pid").getFirst())).orElseThrow().destroyForcibly();
+        killProgram();
         ReleasedDataNode.await("end of " + name, () -> !run.isAlive());
     }
 

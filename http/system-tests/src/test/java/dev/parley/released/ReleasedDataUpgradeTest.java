@@ -153,13 +153,18 @@ final class ReleasedDataUpgradeTest {
         formReleasedCluster();
         try (var fleet = new ReleasedDataFleet(directory, clients)) {
             boolean hasFleet = release.folder().endsWith("d2b292a0");
+            boolean hasTargets = release.folder().endsWith("d8884408");
             if (hasFleet) {
                 fleet.startBeforeUpgrade(released);
+            } else if (hasTargets) {
+                fleet.startWithTargets(released);
             }
             upgradeUnderLoad(today);
             if (hasFleet) {
                 fleet.assertRolloutsEndByFormerRules();
                 fleet.assertReleasedClientsGetTodaysRules();
+            } else if (hasTargets) {
+                fleet.assertRolloutsEndByTodaysRules();
             }
         }
         for (ReleasedDataClient client : clients) {

@@ -6,6 +6,7 @@ import dev.parley.store.rollout.Census;
 import dev.parley.store.rollout.FirstDraw;
 import dev.parley.store.rollout.Pick;
 import dev.parley.store.view.Rollout;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * Chooses instances from the census. A percentage is a lottery for each name, which often draws none of a few instances, or all of them, so
- * the picker corrects it for each target. An instance serves one decision on one thread.
+ * the picker corrects it for each part of each target. An instance serves one decision on one thread.
  */
 public final class CanaryPicker {
     private final MapView view;
@@ -46,8 +47,8 @@ public final class CanaryPicker {
     /** Corrects the stage that begins at the picker's revision. */
     public CanaryPicker beginStage(Census census) {
         if (isPartial()) {
-            census.groups().forEach(this::fill);
-            census.groups().forEach(this::leaveOneOut);
+            census.parts().forEach(group -> fill(group, pool(group)));
+            census.parts().forEach(this::leaveOneOut);
         }
         return this;
     }
@@ -57,14 +58,14 @@ public final class CanaryPicker {
      * replaced, because a value that kills its canary would then kill one instance after the other.
      */
     public CanaryPicker refill(Census census) {
-        if (isPartial() && census.groups().stream().anyMatch(group -> missing(group) > 0)) {
+        if (isPartial() && census.parts().stream().anyMatch(group -> missing(group) > 0)) {
             var evidence = new StageEvidence(view, rollout, census, false);
-            census.groups().stream()
+            census.parts().stream()
                     .filter(group -> group.sample().stream()
                             .map(Census.Candidate::client)
                             .collect(Collectors.toSet())
-                            .containsAll(evidence.of(group.target()).holders()))
-                    .forEach(this::fill);
+                            .containsAll(evidence.of(group).holders()))
+                    .forEach(group -> fill(group, successors(group, evidence, this::isInStage)));
         }
         return this;
     }
@@ -72,9 +73,9 @@ public final class CanaryPicker {
     /** Gives a stage that has ended without any instance a new canary for each target in which none has failed. */
     CanaryPicker replaceCanaries(Census census, StageEvidence evidence) {
         if (isPartial()) {
-            census.groups().stream()
-                    .filter(group -> !evidence.of(group.target()).hasFailures())
-                    .forEach(group -> pickOne(group, candidate -> candidate.matches(stage())));
+            census.parts().stream()
+                    .filter(group -> !evidence.of(group).hasFailures())
+                    .forEach(group -> pickOne(group, evidence, this::isInStage));
         }
         return this;
     }
@@ -89,7 +90,37 @@ public final class CanaryPicker {
 
     /** The target's instances that have the labels of the stage, in the order of the lottery. */
     private List<Census.Candidate> pool(Census.Group group) {
-        return inOrder(group.sample().stream().filter(candidate -> candidate.matches(stage())));
+        return inOrder(group.sample().stream().filter(this::isInStage));
+    }
+
+    boolean isInStage(Census.Candidate candidate) {
+        return candidate.matches(stage());
+    }
+
+    /**
+     * The instances that may become the group's next canary, best first. After what may have been a crash, the instances that were already
+     * running are spared. A deployment ends the old instances and an autoscaler the new ones, so only every other successor is preferably new.
+     */
+    private List<Census.Candidate> successors(
+            Census.Group group, StageEvidence evidence, Predicate<Census.Candidate> isEligible) {
+        Stays stays = evidence.of(group).stays();
+        if (stays.keepLeaving(hasOlderBystander(group))) {
+            return List.of();
+        }
+        boolean needsNew = stays.mayHaveCrashed();
+        boolean prefersNew = stays.departuresInARow() % 2 == 1;
+        return inOrder(group.sample().stream().filter(isEligible)).stream()
+                .filter(candidate -> !needsNew || group.newcomers().contains(candidate.client()))
+                .sorted(Comparator.comparing(
+                        candidate -> prefersNew && !group.newcomers().contains(candidate.client())))
+                .toList();
+    }
+
+    /** Whether an instance without the value has been there since the roll-out began. */
+    boolean hasOlderBystander(Census.Group group) {
+        return group.sample().stream()
+                .anyMatch(
+                        candidate -> !hasValue(candidate) && !group.newcomers().contains(candidate.client()));
     }
 
     private List<Census.Candidate> inOrder(Stream<Census.Candidate> candidates) {
@@ -107,9 +138,9 @@ public final class CanaryPicker {
                 - pool.stream().filter(this::hasValue).count();
     }
 
-    private void fill(Census.Group group) {
+    private void fill(Census.Group group, List<Census.Candidate> candidates) {
         long missing = Math.max(0, missing(group));
-        pool(group).stream()
+        candidates.stream()
                 .filter(candidate -> !hasValue(candidate))
                 .limit(missing)
                 .toList()
@@ -131,8 +162,8 @@ public final class CanaryPicker {
      *
      * @return false if no such instance is eligible
      */
-    boolean pickOne(Census.Group group, Predicate<Census.Candidate> isEligible) {
-        Optional<Census.Candidate> first = inOrder(group.sample().stream().filter(isEligible)).stream()
+    boolean pickOne(Census.Group group, StageEvidence evidence, Predicate<Census.Candidate> isEligible) {
+        Optional<Census.Candidate> first = successors(group, evidence, isEligible).stream()
                 .filter(candidate -> changed.containsKey(candidate.client()) || !hasValue(candidate))
                 .findFirst();
         first.ifPresent(this::pick);

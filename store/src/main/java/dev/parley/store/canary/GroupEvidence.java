@@ -8,26 +8,18 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Adds up what the clients of one group, a target or a stage, have reported when the time of a stage is over. */
+/** Adds up what the clients of one group, a target, a part or a stage, have reported when the time of a stage is over. */
 final class GroupEvidence {
     /** In a large fleet, some machine is always failing for reasons of its own. */
     private static final int VANISHED_PERCENT_TOLERATED = 5;
 
-    private final StageCoverage coverage = new StageCoverage();
+    private final Stays stays;
+    private final TrialTime time;
 
-    /** The clients that have the value, or had it and did not leave in an orderly way. */
+    /** The clients that have the value, or had it and did not announce their end. */
     private final Set<String> holders = new HashSet<>();
 
     private final long canaryMillis;
-
-    /** Whether the cluster has picked one of the clients. */
-    private boolean hasPick;
-
-    /** The longest time for which one client has run the value. */
-    private long longestMillis;
-
-    /** The least time that one of the running clients still lacks as a canary. */
-    private long leastMissingMillis;
 
     private int withSessions;
     private int healthy;
@@ -37,10 +29,11 @@ final class GroupEvidence {
     private int vanished;
     private int rejected;
 
-    /** @param canaryMillis for how long a target must run the value */
-    GroupEvidence(long canaryMillis) {
-        this.canaryMillis = canaryMillis;
-        this.leastMissingMillis = canaryMillis;
+    /** @param isLegacy whether the format level is below 16, where {@link #stays} remains empty */
+    GroupEvidence(Stays.Terms terms, boolean isLegacy) {
+        this.canaryMillis = terms.canaryMillis();
+        this.stays = new Stays(terms);
+        this.time = isLegacy ? new LegacyTrialTime(canaryMillis) : stays;
     }
 
     /**
@@ -67,14 +60,20 @@ final class GroupEvidence {
         starting += !isHealthy && !isLate && sessions.stream().anyMatch(TrialSession::isOpen) ? 1 : 0;
         overdue += isLate ? 1 : 0;
         vanished += isLate || sessions.stream().anyMatch(TrialSession::vanished) ? 1 : 0;
-        coverage.add(reader, sessions);
-        hasPick |= isPicked;
-        var own = new StageCoverage();
-        own.add(reader, sessions);
-        longestMillis = Math.max(longestMillis, own.coveredMillis());
-        if (isHealthy) {
-            leastMissingMillis = Math.min(leastMissingMillis, own.missingMillis(canaryMillis));
-        }
+        time.add(reader, sessions, isPicked, isHealthy);
+    }
+
+    Stays stays() {
+        return stays;
+    }
+
+    /** One instance that stays, perhaps because it is idle, does not clear a value with which the others keep restarting. */
+    boolean hasTooManyCrashLoops() {
+        return stays.crashLoops() * 100 > VANISHED_PERCENT_TOLERATED * (healthy + stays.crashLoops());
+    }
+
+    boolean hasLiveClient() {
+        return healthy + starting > 0;
     }
 
     boolean hasLostTooMany() {
@@ -112,18 +111,11 @@ final class GroupEvidence {
     }
 
     long missingMillis(long requiredMillis) {
-        return coverage.missingMillis(requiredMillis);
+        return time.missingMillis(requiredMillis);
     }
 
-    /**
-     * How much longer the group must run the value as a canary. A picked canary starts from the beginning, because a value may fail only after
-     * a while. If no canary ever stays that long, they have to run the value for twice the time in sum, so that the roll-out can still end.
-     */
     long missingCanaryMillis() {
-        if (!hasPick || longestMillis >= canaryMillis) {
-            return coverage.missingMillis(canaryMillis);
-        }
-        return Math.min(leastMissingMillis, coverage.missingMillis(2 * canaryMillis));
+        return time.missingCanaryMillis();
     }
 
     /**
@@ -132,7 +124,7 @@ final class GroupEvidence {
      * @param isStaged whether a protection insists on a canary, which one survivor among many vanished instances is not
      */
     boolean hasTried(boolean isStaged) {
-        boolean hasRun = (healthy > 0 || coverage.coveredMillis() >= canaryMillis) && missingCanaryMillis() == 0;
+        boolean hasRun = (healthy > 0 || time.hasLasted(canaryMillis)) && missingCanaryMillis() == 0;
         return hasRun && !hasLostTooMany() && (!isStaged || healthy >= vanished);
     }
 }

@@ -20,7 +20,9 @@ public enum PauseCause {
     UNTRIED,
     HEALTH_QUERY,
     /** The leader could not find out which instances are running. */
-    CENSUS;
+    CENSUS,
+    /** Canaries keep leaving, or one may have crashed and nobody has taken over. */
+    DEPARTURES;
 
     /** The name in the API and in events. */
     public String text() {

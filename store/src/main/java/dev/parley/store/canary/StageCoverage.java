@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * its last report. Consecutive sessions add up, so a deployment does not restart a stage. Simultaneous sessions count once, because many
  * instances that have just started say nothing about a value that fails later.
  *
- * <p>The state machine decides by these rules, so changing one needs a new format level.
+ * <p>From format level 16 on, a roll-out with targets goes by {@link Stays} instead.
  */
 public final class StageCoverage {
     // Every instance needs some time to start with the new value, which should not extend every stage.
@@ -46,8 +46,11 @@ public final class StageCoverage {
     /** Returns 0 if the gap is small, or if it cannot be measured, because such a stage might be extended forever. */
     public long missingMillis(long stageMillis) {
         long missing = stageMillis - coveredMillis();
-        long tolerated = Math.max(GAP_MILLIS_TOLERATED, stageMillis * GAP_PERCENT_TOLERATED / 100);
-        return isMeasurable && missing > tolerated ? missing : 0;
+        return isMeasurable && missing > toleratedMillis(stageMillis) ? missing : 0;
+    }
+
+    static long toleratedMillis(long stageMillis) {
+        return Math.max(GAP_MILLIS_TOLERATED, stageMillis * GAP_PERCENT_TOLERATED / 100);
     }
 
     long coveredMillis() {

@@ -1,6 +1,7 @@
 package dev.parley.store.canary;
 
 import dev.parley.store.command.EntryCodec;
+import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.MapView;
 import dev.parley.store.rollout.Census;
 import dev.parley.store.rollout.PathTrail;
@@ -11,6 +12,7 @@ import dev.parley.store.rollout.TrialTiming;
 import dev.parley.store.view.ClusterClock;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Rollout;
+import dev.parley.store.view.RolloutPart;
 import dev.parley.store.view.Rollouts;
 import dev.parley.store.view.Rollouts.Reader;
 import dev.parley.store.view.Rollouts.Said;
@@ -23,7 +25,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What the clients of a roll-out have reported, by target and for the current stage. A stage passes on evidence from after its time is
+ * What the clients of a roll-out have reported, by target, by part and for the current stage. A stage passes on evidence from after its time is
  * over: every session must confirm once more that it is healthy. A client without a session reports only once, and that report stands.
  */
 final class StageEvidence {
@@ -31,13 +33,15 @@ final class StageEvidence {
     private final Rollout rollout;
     private final TrialTiming timing;
     private final long age;
-    private final long canaryMillis;
+    private final Stays.Terms terms;
+    private final boolean isLegacy;
+    private final Map<String, List<Census.Group>> partsByTarget;
     private final List<PathTrail.Step> steps;
 
     /** The live instances that have the labels of the current stage, as far as the census names them. */
     private final Set<String> labelled = new HashSet<>();
 
-    private final Map<String, GroupEvidence> byTarget = new HashMap<>();
+    private final Map<String, GroupEvidence> byGroup = new HashMap<>();
     private final GroupEvidence stage;
     private final List<Reader> vanished = new ArrayList<>();
     private int readers;
@@ -51,12 +55,26 @@ final class StageEvidence {
     StageEvidence(MapView view, Rollout rollout, Census census, boolean stopsEarly) {
         this.view = view;
         this.rollout = rollout;
-        this.canaryMillis = rollout.plan().stages().getFirst().length().toMillis();
-        this.stage = new GroupEvidence(canaryMillis);
         this.timing = Rollouts.timing(view, rollout.id());
+        long canaryMillis = rollout.plan().stages().getFirst().length().toMillis();
+        this.terms = new Stays.Terms(
+                canaryMillis,
+                Math.max(canaryMillis, rollout.currentStage().length().toMillis()),
+                rollout.due(),
+                RolloutPart.DEPARTURES_SINCE
+                        .read(view, rollout.id())
+                        .map(BinaryReader::i64)
+                        .orElse(0L),
+                timing.outageAge());
+        this.isLegacy = ClusterState.formatLevel(view) < EntryCodec.LEVEL_OF_STAYS;
+        this.partsByTarget = census.entries().stream()
+                .filter(Census.Group::isPart)
+                .collect(Collectors.groupingBy(part -> part.target().name()));
+        this.stage = new GroupEvidence(terms, isLegacy);
+
         this.age = ClusterClock.ageMillis(view);
         this.steps = rollout.passage().steps();
-        census.groups().stream()
+        census.entries().stream()
                 .flatMap(group -> group.sample().stream())
                 .filter(candidate -> candidate.matches(steps.size() - 1))
                 .forEach(candidate -> labelled.add(candidate.client()));
@@ -70,14 +88,22 @@ final class StageEvidence {
         readers++;
         silent += reader.sessions().isEmpty() && reader.said() == Said.NOTHING ? 1 : 0;
         if (reader.said() != Said.REJECTED) {
-            awaitsReport |= reader.sessions().stream().anyMatch(this::isAwaited);
+            awaitsReport |= reader.sessions().stream().anyMatch(session -> isAwaited(reader, session));
             if (reader.sessions().stream().anyMatch(this::isOverdue)) {
                 vanished.add(reader.mapSessions(session -> isOverdue(session) ? session.asVanished() : session));
             }
         }
-        sessionsByTarget(reader).forEach((target, sessions) -> byTarget.computeIfAbsent(
-                        target, absent -> new GroupEvidence(canaryMillis))
-                .add(reader, isPicked, sessions, rollout.due(), this::isOverdue));
+        sessionsByTarget(reader).forEach((target, sessions) -> {
+            named(target).add(reader, isPicked, sessions, rollout.due(), this::isOverdue);
+            for (Census.Group part : partsByTarget.getOrDefault(target, List.of())) {
+                List<TrialSession> users = sessions.stream()
+                        .filter(session -> part.part().startsWith(session.uses()))
+                        .toList();
+                if (sessions.isEmpty() || !users.isEmpty()) {
+                    of(part).add(reader, isPicked, users, rollout.due(), this::isOverdue);
+                }
+            }
+        });
         if (isInStage(reader)) {
             stage.add(reader, isPicked, reader.sessions(), rollout.due(), this::isOverdue);
         }
@@ -95,9 +121,17 @@ final class StageEvidence {
     }
 
     /** A stage that waited for every newcomer would never end in a fleet that keeps starting instances. */
-    private boolean isAwaited(TrialSession session) {
-        return session.replacedAge().isPresent()
+    private boolean isAwaited(Reader reader, TrialSession session) {
+        return session.replacedAge()
+                        .filter(replaced -> !isLateRecycling(reader, replaced))
+                        .isPresent()
                 || (isUnconfirmed(session) && !isOverdue(session) && session.begunAge() < rollout.due());
+    }
+
+    /** Each new worker makes its siblings report again, so on a busy server some report is always outstanding. */
+    private boolean isLateRecycling(Reader reader, long replacedAge) {
+        return replacedAge >= timing.restartDeadline(rollout.due())
+                && reader.sessions().stream().anyMatch(session -> session.isWorker() && session.isOrderly());
     }
 
     private boolean isUnconfirmed(TrialSession session) {
@@ -154,11 +188,34 @@ final class StageEvidence {
     }
 
     GroupEvidence of(Target target) {
-        return byTarget.getOrDefault(target.name(), new GroupEvidence(canaryMillis));
+        return named(target.name());
+    }
+
+    GroupEvidence of(Census.Group group) {
+        return named(group.name());
+    }
+
+    private GroupEvidence named(String name) {
+        return byGroup.computeIfAbsent(name, absent -> new GroupEvidence(terms, isLegacy));
+    }
+
+    /** Whether a live instance has been given the value so recently that its first report may still arrive. */
+    boolean awaitsCanary(Census.Group group, CanaryPicker picker) {
+        return age < timing.reportDeadline(rollout.due())
+                && group.sample().stream()
+                        .anyMatch(candidate -> picker.hasValue(candidate)
+                                && !of(group).holders().contains(candidate.client()));
+    }
+
+    /** Whether a canary has left so recently that its supervisor may still be starting it again. */
+    boolean awaitsRestart(GroupEvidence group) {
+        return group.stays().departures().stream()
+                .anyMatch(departure ->
+                        age < timing.reportDeadline(Math.min(departure.session().heardAge(), rollout.due())));
     }
 
     boolean hasLostTooMany() {
-        return stage.hasLostTooMany() || byTarget.values().stream().anyMatch(GroupEvidence::hasLostTooMany);
+        return stage.hasLostTooMany() || byGroup.values().stream().anyMatch(GroupEvidence::hasLostTooMany);
     }
 
     /** The clients that the cluster gives up on, with their overdue sessions marked. */

@@ -7,7 +7,6 @@ import dev.parley.store.data.Limits;
 import dev.parley.store.data.MapView;
 import dev.parley.store.rollout.Census;
 import dev.parley.store.rollout.QueryVerdict;
-import dev.parley.store.rollout.Target;
 import dev.parley.store.rollout.TrialTiming;
 import dev.parley.store.view.ClusterClock;
 import dev.parley.store.view.Rollout;
@@ -15,22 +14,15 @@ import dev.parley.store.view.Rollouts;
 import dev.parley.store.view.Rollouts.Reader;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Decides what becomes of a stage whose time is over. An instance only reads the state, and serves one decision.
  *
- * <p>The promise is that no value becomes stable for a target before one of its instances has run it. The judge keeps that promise in three
- * steps. First, the stage itself needs good evidence from after its time was over: from its instances, from its health query, and a census.
- * Second, every target that the next step would reach must have run the value for the duration of the first stage; if the stages have missed
- * a target, the judge picks a canary and extends the stage. Third, a target that nobody can try needs a {@linkplain TargetRules.Cover cover}
- * if a protection insists on roll-outs.
+ * <p>The {@linkplain dev.parley.store.canary package} explains the terms and the order of the checks.
  *
  * <p>Reasons count targets but never name them, because events show reasons to users who may not read every service.
  */
@@ -69,16 +61,12 @@ public final class StageJudge {
         if (evidence.awaitsReport()) {
             return StageDecision.WAIT;
         }
-        var rules = new TargetRules(view, revision, rollout.paths(), census, Rollouts.waivers(view, rollout.id()));
-        markTargets(rules);
+        TargetRules rules = TargetRules.of(view, revision, rollout);
+        marks = marks.after(evidence, census, rules);
         StageDecision decision = missingCensus()
-                .or(this::failedClients)
-                .or(() -> hasLabels() ? emptyStage(rules) : Optional.empty())
-                .or(this::failedQuery)
-                .or(this::missingTime)
-                .or(() -> missingCanaries(rules))
-                .or(() -> uncoveredTargets(rules))
-                .or(() -> emptyStage(rules))
+                .or(() -> failures(rules))
+                .or(() -> missingTime(rules))
+                .or(() -> untriedParts(rules))
                 .orElse(StageDecision.PASS);
         boolean isObjection = decision instanceof Pause || decision instanceof Stop;
         return isObjection && timing.isRecovering(age) ? StageDecision.WAIT : decision;
@@ -94,22 +82,6 @@ public final class StageJudge {
         return evidence.vanished();
     }
 
-    private void markTargets(TargetRules rules) {
-        Set<String> tried = new HashSet<>(marks.tried());
-        Set<String> failed = new HashSet<>(marks.failed());
-        Stream.concat(census.groups().stream().map(Census.Group::target), Stream.of(Target.PATHS))
-                .forEach(target -> {
-                    GroupEvidence own = evidence.of(target);
-                    if (own.hasTried(target.hasLayers() ? rules.isStaged(target) : rules.hasStagedTarget())) {
-                        tried.add(target.name());
-                    }
-                    if (own.hasFailures()) {
-                        failed.add(target.name());
-                    }
-                });
-        marks = new TargetMarks(tried, failed, marks.accepted());
-    }
-
     private Optional<StageDecision> missingCensus() {
         boolean isFresh = census.isComplete() && Rollouts.censusAge(view, rollout.id()) >= rollout.due();
         if (isFresh || PauseCause.CENSUS.isExcused(view, rollout)) {
@@ -121,6 +93,17 @@ public final class StageJudge {
                         PauseCause.CENSUS,
                         "the leader could not list all instances at the end of stage " + stage
                                 + "; continue with those that it knows, or abort");
+    }
+
+    private Optional<StageDecision> failures(TargetRules rules) {
+        return failedClients()
+                .or(() -> departures(rules))
+                .or(() -> hasLabels() ? emptyStage(rules) : Optional.empty())
+                .or(this::failedQuery);
+    }
+
+    private Optional<StageDecision> untriedParts(TargetRules rules) {
+        return missingCanaries(rules).or(() -> uncoveredTargets(rules)).or(() -> emptyStage(rules));
     }
 
     private Optional<StageDecision> failedClients() {
@@ -136,6 +119,27 @@ public final class StageJudge {
                 PauseCause.VANISHED,
                 names + " stopped reporting in stage " + stage + "; find out why, then continue or abort",
                 evidence.ofStage().isEmpty() ? List.of(PauseCause.NO_READERS) : List.of()));
+    }
+
+    private Optional<StageDecision> departures(TargetRules rules) {
+        var picker = new CanaryPicker(view, rollout, revision + 1);
+        var check = new DepartureCheck(evidence, picker, stage);
+        // A deserted stage needs a successor with its own labels, and from any target.
+        Optional<StageDecision> decision = evidence.ofStage().hasLiveClient()
+                ? check.decide(neededParts(rules), candidate -> picker.isInStage(candidate) || isInNextStep(candidate))
+                : check.decide(census.parts(), picker::isInStage);
+        marks = marks.failing(check.failed());
+        return decision;
+    }
+
+    /** A person can accept a target whose instances never stay, once the stage has paused for them. */
+    private List<Census.Group> neededParts(TargetRules rules) {
+        boolean hasPaused = PauseCause.DEPARTURES.isExcused(view, rollout);
+        return census.parts().stream()
+                .filter(part -> rules.needsCanary(part.target()))
+                .filter(part -> !(hasPaused
+                        && marks.accepted().containsKey(part.target().name())))
+                .toList();
     }
 
     private boolean hasLabels() {
@@ -155,8 +159,7 @@ public final class StageJudge {
         }
         var picker = new CanaryPicker(view, rollout, revision + 1);
         if (clients.hasStartingClient()
-                || census.groups().stream()
-                        .anyMatch(group -> awaitsCanary(group, evidence.of(group.target()), picker))) {
+                || census.parts().stream().anyMatch(part -> evidence.awaitsCanary(part, picker))) {
             return Optional.of(StageDecision.WAIT);
         }
         if (!picker.replaceCanaries(census, evidence).picks().isEmpty()) {
@@ -216,8 +219,8 @@ public final class StageJudge {
                 List.of()));
     }
 
-    /** Makes up for the time in which no instance ran the value, or the health query did not pass. */
-    private Optional<StageDecision> missingTime() {
+    /** Extends the stage until an instance has stayed, and the health query has passed, for its whole duration. */
+    private Optional<StageDecision> missingTime(TargetRules rules) {
         GroupEvidence clients = evidence.ofStage();
         long missing = Math.max(
                 clients.hasHealthyClient()
@@ -226,6 +229,9 @@ public final class StageJudge {
                 QueryCoverage.of(view, rollout.id())
                         .map(QueryCoverage::missingMillis)
                         .orElse(0L));
+        for (Census.Group part : neededParts(rules)) {
+            missing = Math.max(missing, evidence.of(part).stays().missingSuccessorMillis());
+        }
         return missing > 0 ? Optional.of(new Extend(missing, Collections.emptySortedMap())) : Optional.empty();
     }
 
@@ -234,17 +240,17 @@ public final class StageJudge {
             return Optional.empty();
         }
         var picker = new CanaryPicker(view, rollout, revision + 1);
-        List<Census.Group> untested = census.groups().stream()
-                .filter(group -> rules.needsCanary(group.target()) && !isTried(group) && isReachedNext(group, picker))
+        List<Census.Group> untested = neededParts(rules).stream()
+                .filter(group -> !isTried(group) && isReachedNext(group, picker))
                 .toList();
         List<Census.Group> withoutCanary = new ArrayList<>();
         long missing = 0;
         for (Census.Group group : untested) {
-            GroupEvidence own = evidence.of(group.target());
+            GroupEvidence own = evidence.of(group);
             long remaining = own.missingCanaryMillis();
-            if (remaining > 0 && (own.hasHealthyClient() || own.hasStartingClient())) {
+            if (remaining > 0 && own.hasLiveClient()) {
                 missing = Math.max(missing, remaining);
-            } else if (own.hasStartingClient() || awaitsCanary(group, own, picker)) {
+            } else if (own.hasStartingClient() || evidence.awaitsCanary(group, picker)) {
                 return Optional.of(StageDecision.WAIT);
             } else if (group.instances() > 0 && !own.hasSilentClient()) {
                 withoutCanary.add(group);
@@ -252,7 +258,7 @@ public final class StageJudge {
         }
         List<Census.Group> stuck = new ArrayList<>();
         for (Census.Group group : withoutCanary) {
-            if (picker.pickOne(group, this::isInNextStep)) {
+            if (picker.pickOne(group, evidence, this::isInNextStep)) {
                 missing = canaryMillis;
             } else if (rules.acceptance(group.target(), marks).isEmpty()) {
                 stuck.add(group);
@@ -266,12 +272,16 @@ public final class StageJudge {
                 ? Optional.empty()
                 : pauseOnce(
                         PauseCause.UNTRIED,
-                        "no instance of " + targets(stuck.size()) + " has confirmed the value; start one"
+                        "no instance of "
+                                + targets(stuck.stream()
+                                        .map(Census.Group::target)
+                                        .distinct()
+                                        .count()) + " has confirmed the value; start one"
                                 + (isStaged ? " or accept the risk with --untried" : "") + ", then continue, or abort");
     }
 
     private boolean isTried(Census.Group group) {
-        return marks.tried().contains(group.target().name());
+        return marks.tried().contains(group.name());
     }
 
     /** Labels are obeyed: a target waits for its canary until a stage would reach one of its instances anyway. */
@@ -285,24 +295,16 @@ public final class StageJudge {
         return rollout.isLastStage() || candidate.matches(stage);
     }
 
-    /** Whether a live instance has been given the value so recently that its first report may still arrive. */
-    private boolean awaitsCanary(Census.Group group, GroupEvidence own, CanaryPicker picker) {
-        return age < timing.reportDeadline(rollout.due())
-                && group.sample().stream()
-                        .anyMatch(candidate ->
-                                picker.hasValue(candidate) && !own.holders().contains(candidate.client()));
-    }
-
     /** Any writer can continue a roll-out, so continuing must not waive the canary that a protection requires. */
     private Optional<StageDecision> uncoveredTargets(TargetRules rules) {
         Predicate<Census.Group> getsCanaryLater = group -> !rollout.isLastStage()
                 && group.instances() > 0
                 && !evidence.of(group.target()).hasSilentClient();
         Function<Census.Group, Optional<TargetRules.Cover>> covers = rules.covers(marks);
-        Predicate<Census.Group> getsStandInLater = rules.standIns(marks, getsCanaryLater);
+        Predicate<Census.Group> isCoveredLater = rules.coveredByCanary(marks, getsCanaryLater);
         long uncovered = census.groups().stream()
                 .filter(group -> rules.isStaged(group.target()) && !isTried(group) && !getsCanaryLater.test(group))
-                .filter(group -> covers.apply(group).isEmpty() && !getsStandInLater.test(group))
+                .filter(group -> covers.apply(group).isEmpty() && !isCoveredLater.test(group))
                 .count();
         return uncovered == 0 || census.onlyReseals()
                 ? Optional.empty()
@@ -313,7 +315,7 @@ public final class StageJudge {
                         List.of()));
     }
 
-    private static Optional<StageDecision> pauseOnce(PauseCause cause, String reason) {
+    static Optional<StageDecision> pauseOnce(PauseCause cause, String reason) {
         return Optional.of(new Pause(cause, reason, List.of(cause)));
     }
 
@@ -321,7 +323,7 @@ public final class StageJudge {
         return count + (count == 1 ? " target" : " targets");
     }
 
-    private static String abbreviate(List<String> names) {
+    static String abbreviate(List<String> names) {
         return names.size() <= NAMES_SHOWN_MAX
                 ? String.join(", ", names)
                 : String.join(", ", names.subList(0, NAMES_SHOWN_MAX)) + " and " + (names.size() - NAMES_SHOWN_MAX)

@@ -4,20 +4,23 @@ import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.StateMap;
+import dev.parley.store.rollout.Census;
 import dev.parley.store.rollout.Target;
 import dev.parley.store.view.RolloutPart;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * What a roll-out has established about its targets, by their names. A mark is never removed, so a target stays tried when its canary
- * leaves afterwards.
+ * What a roll-out has established about its targets and their parts, by their names. A target stays tried when its canary leaves
+ * afterwards, and loses that mark only if an instance arrives that uses an untried part.
  *
- * @param failed the targets in which an instance has rejected the value or has vanished
+ * @param failed the targets in which an instance has rejected the value or has vanished, or whose departures have caused a pause
  * @param accepted the targets that may get the value without a canary
  */
 public record TargetMarks(Set<String> tried, Set<String> failed, Map<String, Acceptance> accepted) {
@@ -38,6 +41,42 @@ public record TargetMarks(Set<String> tried, Set<String> failed, Map<String, Acc
                 .takeWhile(target -> more.size() < Limits.TARGETS_MAX)
                 .forEach(target -> more.putIfAbsent(target.name(), acceptance));
         return new TargetMarks(tried, failed, more);
+    }
+
+    /** Adds what the evidence at the end of a stage shows. */
+    TargetMarks after(StageEvidence evidence, Census census, TargetRules rules) {
+        var next = new TargetMarks(new HashSet<>(tried), new HashSet<>(failed), accepted);
+        boolean hasStagedTarget = rules.hasStagedTarget();
+        next.mark(Target.PATHS.name(), evidence.of(Target.PATHS), hasStagedTarget);
+        for (Census.Group group : census.entries()) {
+            next.mark(
+                    group.name(),
+                    evidence.of(group),
+                    group.target().hasLayers() ? rules.isStaged(group.target()) : hasStagedTarget);
+        }
+        census.entries().stream()
+                .filter(Census.Group::isPart)
+                .filter(next::lacksCanary)
+                .forEach(part -> next.tried.remove(part.target().name()));
+        return next;
+    }
+
+    private void mark(String name, GroupEvidence evidence, boolean isStaged) {
+        if (evidence.hasTried(isStaged)) {
+            tried.add(name);
+        }
+        if (evidence.hasFailures()) {
+            failed.add(name);
+        }
+    }
+
+    private boolean lacksCanary(Census.Group part) {
+        return !tried.contains(part.name()) && (part.instances() > 0 || failed.contains(part.name()));
+    }
+
+    TargetMarks failing(Set<String> names) {
+        return new TargetMarks(
+                tried, Stream.concat(failed.stream(), names.stream()).collect(Collectors.toSet()), accepted);
     }
 
     public static TargetMarks of(MapView view, long rollout) {

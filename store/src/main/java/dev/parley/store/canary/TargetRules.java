@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Decides which targets of a change need a canary, and what can stand in for one. The same rules serve a plan, a review and a running
+ * Decides which targets of a change need a canary, and what covers a target without one. The same rules serve a plan, a review and a running
  * roll-out. An instance serves one decision on one thread.
  */
 public final class TargetRules {
@@ -53,8 +53,8 @@ public final class TargetRules {
         }
     }
 
-    /** What matters of a target that stands in for others. Hundreds of services that inherit one shared value are the same stand-in. */
-    private record StandIn(List<Long> changedValues, List<String> profiles, List<ProtectedScope> protections) {}
+    /** What matters of a target whose canary covers others. Hundreds of services that inherit one shared value give the same cover. */
+    private record CanaryCover(List<Long> changedValues, List<String> profiles, List<ProtectedScope> protections) {}
 
     private final MapView view;
     private final long revision;
@@ -73,7 +73,7 @@ public final class TargetRules {
         this.view = view;
         this.revision = revision;
         // Resealing alters the stored text, but no value that a program gets.
-        this.census = census.onlyReseals() ? new Census(List.of(), true, census.resealedAt()) : census;
+        this.census = census.onlyReseals() ? new Census(List.of(), true, census.resealedAt(), "") : census;
         this.waived = waived;
         this.exemptions = new StagingExemptions(view, revision, census);
         List<Key> delivered = paths.stream()
@@ -161,10 +161,10 @@ public final class TargetRules {
 
     /** Finds the cover of a target that has not been tried. */
     public Function<Census.Group, Optional<Cover>> covers(TargetMarks marks) {
-        Predicate<Census.Group> hasStandIn =
-                standIns(marks, other -> marks.tried().contains(other.target().name()));
+        Predicate<Census.Group> isCovered = coveredByCanary(
+                marks, other -> marks.tried().contains(other.target().name()));
         return group -> acceptance(group.target(), marks)
-                .or(() -> hasStandIn.test(group) ? Optional.of(Cover.CANARY) : Optional.empty());
+                .or(() -> isCovered.test(group) ? Optional.of(Cover.CANARY) : Optional.empty());
     }
 
     /** A cover that needs no instance at all. */
@@ -187,15 +187,22 @@ public final class TargetRules {
     }
 
     /**
-     * Tests whether another target can stand in for a given one.
+     * Tests whether the canary of another target covers a given one.
      *
      * @param qualifies tests whether a target has run the value, or is still going to
      */
-    Predicate<Census.Group> standIns(TargetMarks marks, Predicate<Census.Group> qualifies) {
-        Set<StandIn> standIns = census.groups().stream()
+    Predicate<Census.Group> coveredByCanary(TargetMarks marks, Predicate<Census.Group> qualifies) {
+        Set<Target> partlyUnused = census.entries().stream()
+                .filter(group -> group.isPart()
+                        && group.instances() == 0
+                        && !marks.tried().contains(group.name()))
+                .map(Census.Group::target)
+                .collect(Collectors.toSet());
+        Set<CanaryCover> covers = census.groups().stream()
+                .filter(other -> !partlyUnused.contains(other.target()))
                 .filter(other -> other.target().hasLayers() && qualifies.test(other))
-                .map(other ->
-                        new StandIn(other.changedValues(), other.target().profiles(), scopes(matches(other.target()))))
+                .map(other -> new CanaryCover(
+                        other.changedValues(), other.target().profiles(), scopes(matches(other.target()))))
                 .collect(Collectors.toSet());
         return group -> {
             Target target = group.target();
@@ -203,11 +210,13 @@ public final class TargetRules {
                 return false;
             }
             // A service that reads its paths directly looks like a target without instances.
-            if (marks.tried().contains(Target.PATHS.name()) && mayBeReadDirectly(target)) {
+            if (marks.tried().contains(Target.PATHS.name())
+                    && !partlyUnused.contains(Target.PATHS)
+                    && mayBeReadDirectly(target)) {
                 return true;
             }
             List<ProtectedScope> staged = scopes(stagedMatches(target));
-            return standIns.stream()
+            return covers.stream()
                     .filter(other -> other.changedValues().containsAll(group.changedValues()))
                     .anyMatch(other -> staged.isEmpty()
                             ? other.profiles().containsAll(target.profiles())

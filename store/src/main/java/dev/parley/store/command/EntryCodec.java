@@ -76,6 +76,9 @@ public final class EntryCodec {
     /** The level at which most counted limits have reserves, and channels and chat rooms can be deleted. */
     public static final int LEVEL_OF_RESERVES = 16;
 
+    /** The level at which a stage needs an instance that stayed, and each part of a target needs a canary. */
+    public static final int LEVEL_OF_STAYS = 16;
+
     public static final int LOWEST_LEVEL = 1;
 
     private static final int LEVEL_OF_CORRELATION = 2;

@@ -111,7 +111,7 @@ public sealed interface LeaderCommand extends Command.SystemCommand {
 
         @Override
         public int sinceLevel() {
-            return EntryCodec.LEVEL_OF_TARGETS;
+            return Math.max(EntryCodec.LEVEL_OF_TARGETS, census.tailLevel());
         }
     }
 }

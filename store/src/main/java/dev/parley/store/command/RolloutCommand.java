@@ -4,6 +4,8 @@ import dev.parley.store.data.Bounds;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.Malformed;
+import dev.parley.store.data.RecordTail;
+import dev.parley.store.data.Tagged;
 import dev.parley.store.rollout.InstanceReport;
 import dev.parley.store.rollout.RolloutPlan;
 import dev.parley.store.rollout.TrialStatus;
@@ -108,12 +110,18 @@ public sealed interface RolloutCommand extends Command.ClientCommand {
      * @param sessions one for each of the {@code clients}
      */
     @StoredAs(143)
-    record NoteSessions(long rollout, long since, List<String> clients, List<String> sessions)
+    record NoteSessions(
+            long rollout,
+            long since,
+            List<String> clients,
+            List<String> sessions,
+            @Tagged(tag = 1, level = 16) String uses)
             implements RolloutCommand {
         public NoteSessions {
             Bounds.notNegative("rollout", rollout);
             Bounds.notNegative("since", since);
             clients = Bounds.list("clients", clients, Limits.LABELS_MAX);
+            Bounds.text("uses", uses);
             sessions = List.copyOf(sessions);
             Bounds.within("number of sessions", sessions.size(), clients.size(), clients.size());
             clients.forEach(Bounds::name);
@@ -122,7 +130,7 @@ public sealed interface RolloutCommand extends Command.ClientCommand {
 
         @Override
         public int sinceLevel() {
-            return EntryCodec.LEVEL_OF_TRIALS;
+            return Math.max(EntryCodec.LEVEL_OF_TRIALS, RecordTail.level(this));
         }
 
         @Override
@@ -139,7 +147,14 @@ public sealed interface RolloutCommand extends Command.ClientCommand {
      */
     @StoredAs(144)
     record ReportTrial(
-            long rollout, long since, String client, String session, TrialStatus status, String reason, long age)
+            long rollout,
+            long since,
+            String client,
+            String session,
+            TrialStatus status,
+            String reason,
+            long age,
+            @Tagged(tag = 1, level = 16) boolean isOrderly)
             implements RolloutCommand {
         public ReportTrial {
             Bounds.notNegative("rollout", rollout);
@@ -150,9 +165,14 @@ public sealed interface RolloutCommand extends Command.ClientCommand {
             Bounds.text("reason", reason);
         }
 
+        public ReportTrial(
+                long rollout, long since, String client, String session, TrialStatus status, String reason, long age) {
+            this(rollout, since, client, session, status, reason, age, false);
+        }
+
         @Override
         public int sinceLevel() {
-            return EntryCodec.LEVEL_OF_TRIALS;
+            return Math.max(EntryCodec.LEVEL_OF_TRIALS, RecordTail.level(this));
         }
 
         @Override
@@ -169,13 +189,20 @@ public sealed interface RolloutCommand extends Command.ClientCommand {
      */
     @StoredAs(166)
     record NoteInstances(
-            long rollout, long since, String target, TrialStatus status, List<String> clients, List<String> sessions)
+            long rollout,
+            long since,
+            String target,
+            TrialStatus status,
+            List<String> clients,
+            List<String> sessions,
+            @Tagged(tag = 1, level = 16) String uses)
             implements RolloutCommand {
         public NoteInstances {
             Bounds.notNegative("rollout", rollout);
             Bounds.notNegative("since", since);
             Bounds.text("target", target);
             clients = Bounds.list("clients", clients, Limits.LABELS_MAX);
+            Bounds.text("uses", uses);
             sessions = List.copyOf(sessions);
             Bounds.within("number of sessions", sessions.size(), clients.size(), clients.size());
             clients.forEach(Bounds::name);
@@ -184,7 +211,7 @@ public sealed interface RolloutCommand extends Command.ClientCommand {
 
         @Override
         public int sinceLevel() {
-            return EntryCodec.LEVEL_OF_TARGETS;
+            return Math.max(EntryCodec.LEVEL_OF_TARGETS, RecordTail.level(this));
         }
 
         @Override
@@ -198,7 +225,7 @@ public sealed interface RolloutCommand extends Command.ClientCommand {
     record ReportInstance(InstanceReport report) implements RolloutCommand {
         @Override
         public int sinceLevel() {
-            return EntryCodec.LEVEL_OF_TARGETS;
+            return Math.max(EntryCodec.LEVEL_OF_TARGETS, RecordTail.level(report));
         }
 
         @Override

@@ -47,7 +47,7 @@ public record WithCensus(Census census, List<String> untried, Command.ClientComm
 
     @Override
     public int sinceLevel() {
-        return EntryCodec.LEVEL_OF_TARGETS;
+        return Math.max(EntryCodec.LEVEL_OF_TARGETS, census.tailLevel());
     }
 
     @Override

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
  * component therefore keeps the bytes of earlier releases, and old bytes read as defaults. An unknown tag is an error, because a node that
  * skipped a field would apply the log differently from the others.
  *
- * <p>A tail extends to the end of its input. If a record is embedded in another, its tail goes after the outer record's last field.
+ * <p>A tail extends to the end of its input. If a record is embedded in another, its tail goes after the outer record's last field. Where that
+ * is impossible, as in a list, a byte of {@link Flags} announces the tail.
  */
 public final class RecordTail {
     private record Encoding(
@@ -53,6 +54,37 @@ public final class RecordTail {
             return layout(type);
         }
     };
+
+    /** A byte of flags among a record's original bytes. If its highest bit is set, the record's tail follows it, with a length. */
+    public record Flags(int bits, Bytes tail) {
+        private static final int HAS_TAIL = 0x80;
+
+        public static void write(BinaryWriter out, int bits, Record record) {
+            Bytes tail = RecordTail.write(new BinaryWriter(16), record).toBytes();
+            if (tail.size() == 0) {
+                out.u8(bits);
+            } else {
+                out.u8(bits | HAS_TAIL).longBytes(tail);
+            }
+        }
+
+        /** @param known the bits that the record defines */
+        public static Flags read(BinaryReader in, int known) {
+            int bits = in.u8();
+            if ((bits & ~(known | HAS_TAIL)) != 0) {
+                throw new Malformed("unknown flags " + bits);
+            }
+            return new Flags(bits, (bits & HAS_TAIL) == 0 ? Bytes.EMPTY : in.longBytes(Limits.VALUE_BYTES_MAX));
+        }
+
+        public boolean has(int bit) {
+            return (bits & bit) != 0;
+        }
+
+        public <T extends Record> T withTail(T head) {
+            return RecordTail.read(new BinaryReader(tail), head);
+        }
+    }
 
     private RecordTail() {}
 

@@ -4,6 +4,8 @@ import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bounds;
 import dev.parley.store.data.Limits;
+import dev.parley.store.data.RecordTail;
+import dev.parley.store.data.Tagged;
 import java.util.List;
 
 /**
@@ -11,9 +13,10 @@ import java.util.List;
  *
  * @param target the {@linkplain Target#name name} of the instance's target
  * @param age of the cluster's clock when the poll arrived
- * @param reason for a rejection; otherwise empty
+ * @param reason matters only for a rejection
  * @param revision of the configuration that the {@code layers} are reported for
  * @param layers the prefixes of the layers that the instance has applied or rejected
+ * @param uses see {@link TrialSession}, also for the following components
  */
 public record InstanceReport(
         String client,
@@ -24,7 +27,10 @@ public record InstanceReport(
         List<Trial> trials,
         long revision,
         boolean isApplied,
-        List<String> layers) {
+        List<String> layers,
+        @Tagged(tag = 1, level = 16) String uses,
+        @Tagged(tag = 2, level = 16) String parent,
+        @Tagged(tag = 3, level = 16) boolean isOrderly) {
     /** @param since the revision that gave the instance the roll-out's value */
     public record Trial(long rollout, long since, TrialStatus status) {
         public Trial {
@@ -39,6 +45,8 @@ public record InstanceReport(
         Bounds.text("target", target);
         Bounds.notNegative("age", age);
         Bounds.text("reason", reason);
+        Bounds.text("uses", uses);
+        Bounds.text("parent", parent);
         trials = Bounds.list("trials", trials, Limits.ROLLOUTS_RUNNING_MAX);
         Bounds.notNegative("revision", revision);
         layers = Bounds.list("layers", layers, Limits.LABELS_MAX);
@@ -53,10 +61,11 @@ public record InstanceReport(
         trials.forEach(trial ->
                 out.i64(trial.rollout()).i64(trial.since()).u8(trial.status().ordinal()));
         out.i64(revision).flag(isApplied).texts(layers);
+        RecordTail.write(out, this);
     }
 
     public static InstanceReport read(BinaryReader in) {
-        return new InstanceReport(
+        var head = new InstanceReport(
                 in.text(),
                 in.text(),
                 in.text(),
@@ -65,6 +74,10 @@ public record InstanceReport(
                 in.list(Limits.ROLLOUTS_RUNNING_MAX, () -> new Trial(in.i64(), in.i64(), TrialStatus.read(in))),
                 in.i64(),
                 in.flag(),
-                in.list(Limits.LABELS_MAX, in::text));
+                in.list(Limits.LABELS_MAX, in::text),
+                "",
+                "",
+                false);
+        return RecordTail.read(in, head);
     }
 }

@@ -11,7 +11,7 @@ public enum TrialStatus {
     TRYING,
     HEALTHY,
     REJECTED,
-    /** The instance has stopped in an orderly way. */
+    /** The instance has announced its end, which {@linkplain TrialSession#mayHaveCrashed may still be a crash}. */
     LEFT,
     /** The value no longer reaches the program, or only in part, so whatever the session has reported is no evidence. */
     HIDDEN,

@@ -8,6 +8,7 @@ import dev.parley.store.canary.StageJudge;
 import dev.parley.store.canary.TargetMarks;
 import dev.parley.store.canary.TargetMarks.Acceptance;
 import dev.parley.store.canary.TargetRules;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ProtectedScope;
@@ -127,11 +128,32 @@ final class CanaryHandler {
                     new CanaryPicker(run.map(), rollout, run.nextRevision())
                             .beginStage(census)
                             .picks());
+            forgetDepartures(run, rollout);
             long millis = rollout.currentStage().length().toMillis();
             if (rollout.plan().healthQuery().isPresent()) {
                 QueryCoverage.begin(millis, rollout.due() - millis).store(run.map(), rollout.id());
             }
         });
+    }
+
+    /**
+     * Forgets the departures for which the roll-out has paused.
+     *
+     * @return the age before which the stage must not end, so that it does not pass between two lives of a crash loop
+     */
+    static long resume(BatchContext run, Rollout paused) {
+        if (!PauseCause.of(run.map(), paused).equals(Optional.of(PauseCause.DEPARTURES))) {
+            return 0;
+        }
+        forgetDepartures(run, paused);
+        return Rollouts.timing(run.map(), paused.id()).reportDeadline(ClusterClock.ageMillis(run.map()));
+    }
+
+    private static void forgetDepartures(BatchContext run, Rollout rollout) {
+        if (run.formatLevel() >= EntryCodec.LEVEL_OF_STAYS) {
+            RolloutPart.DEPARTURES_SINCE.write(
+                    run.map(), rollout.id(), out -> out.i64(ClusterClock.ageMillis(run.map())));
+        }
     }
 
     private static void store(BatchContext run, Rollout rollout, SortedMap<String, Pick> picks) {

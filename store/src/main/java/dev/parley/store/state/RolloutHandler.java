@@ -252,6 +252,7 @@ final class RolloutHandler {
         if (rollout.state() == State.PAUSED) {
             long due = ClusterClock.ageMillis(run.map(), run.atMillis()) + rollout.due();
             due = Math.max(due, LegacyStageReview.endOfReplacementsTrial(run, rollout));
+            due = Math.max(due, CanaryHandler.resume(run, rollout));
             change(run, "rollout_continued", rollout.in(State.RUNNING, due, "", run.atMillis(), run.nextRevision()));
         }
     }

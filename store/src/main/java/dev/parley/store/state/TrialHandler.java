@@ -8,6 +8,7 @@ import dev.parley.store.command.RolloutCommand.ReportTrial;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.SystemKeys;
+import dev.parley.store.rollout.ForkedWorkers;
 import dev.parley.store.rollout.InstanceReport;
 import dev.parley.store.rollout.TrialSession;
 import dev.parley.store.rollout.TrialStatus;
@@ -31,6 +32,9 @@ import java.util.stream.Collectors;
  * its silence counts as a rejection.
  */
 final class TrialHandler {
+    /** What a node has learned about the process behind a session. Each text is empty if it is unknown. */
+    private record Source(String target, String uses, String parent) {}
+
     private TrialHandler() {}
 
     static Outcome note(BatchContext run, NoteSessions note) {
@@ -47,7 +51,8 @@ final class TrialHandler {
                             note.sessions().get(i),
                             TrialStatus.OFFERED,
                             "",
-                            age));
+                            age),
+                    note.uses());
             if (isNew) { // a rejecting ack may have overtaken this note
                 underWay(run, note.rollout())
                         .ifPresent(rollout -> RolloutReports.count(run, rollout, client, note.since()));
@@ -73,7 +78,7 @@ final class TrialHandler {
                 report(
                         run,
                         new ReportTrial(note.rollout(), note.since(), client, session, status, "", age),
-                        note.target());
+                        new Source(note.target(), note.uses(), ""));
             }
             // An instance that was only offered the value reports by acks, which may have overtaken this note.
             if (known.isEmpty() && note.status() == TrialStatus.OFFERED) {
@@ -101,23 +106,28 @@ final class TrialHandler {
                     report.session(),
                     trial.status(),
                     report.reason(),
-                    report.age());
-            report(run, own, report.target());
+                    report.age(),
+                    report.isOrderly());
+            report(run, own, new Source(report.target(), report.uses(), report.parent()));
         }
         return new Outcome.Acknowledged();
     }
 
-    /** Only a node can tell that a hidden value has reached the program again, so the session's own reports are ignored until then. */
     static Outcome report(BatchContext run, ReportTrial report) {
+        return report(run, report, "");
+    }
+
+    /** Only a node can tell that a hidden value has reached the program again, so the session's own reports are ignored until then. */
+    private static Outcome report(BatchContext run, ReportTrial report, String uses) {
         boolean isHidden = Rollouts.reader(run.map(), report.rollout(), report.client())
                 .flatMap(reader -> reader.session(report.session()))
                 .filter(session -> session.status() == TrialStatus.HIDDEN)
                 .isPresent();
-        return isHidden ? new Outcome.Acknowledged() : report(run, report, "");
+        return isHidden ? new Outcome.Acknowledged() : report(run, report, new Source("", uses, ""));
     }
 
-    /** @param target empty if it is unknown */
-    private static Outcome report(BatchContext run, ReportTrial report, String target) {
+    private static Outcome report(BatchContext run, ReportTrial report, Source source) {
+        String target = source.target();
         Optional<Rollout> rollout = underWay(run, report.rollout());
         Reader former = Rollouts.reader(run.map(), report.rollout(), report.client())
                 .map(stored -> withFirstHealthyAges(run, stored)) // for sessions from before an upgrade
@@ -139,8 +149,26 @@ final class TrialHandler {
                 rollout.get(),
                 report.status() == TrialStatus.REJECTED
                         ? reader.asRejected(report.reason())
-                        : withFirstHealthyAges(run, reader));
+                        : describe(
+                                withFirstHealthyAges(run, reader), former.session(report.session()), report, source));
         return new Outcome.Acknowledged();
+    }
+
+    /**
+     * Stores what the report says about its process, and what follows for the family of a worker.
+     *
+     * @param former the session before the report
+     */
+    private static Reader describe(Reader reader, Optional<TrialSession> former, ReportTrial report, Source source) {
+        TrialSession reported = reader.session(report.session()).orElseThrow();
+        // A session that reads layers may also read paths, whose prefix says nothing about its target.
+        String uses = reported.target().equals(source.target()) ? source.uses() : "";
+        TrialSession own = reported.describedAs(uses, source.parent(), report.isOrderly());
+        Reader described = reader.mapSessions(session -> session.id().equals(own.id()) ? own : session);
+        boolean hasStarted = own.isWorker()
+                && own.firstHealthyAge().isPresent()
+                && former.flatMap(TrialSession::firstHealthyAge).isEmpty();
+        return hasStarted ? described.withSessions(ForkedWorkers.afterStart(described.sessions(), own)) : described;
     }
 
     private static Reader withFirstHealthyAges(BatchContext run, Reader reader) {

@@ -27,6 +27,8 @@ public enum RolloutPart {
     CAUSE,
     /** The causes for which the current stage has already paused. */
     EXCUSES,
+    /** The age from which departures count: when the stage began, or was continued after a pause for departures. */
+    DEPARTURES_SINCE,
     /** How much longer the health query must pass. */
     HEALTH,
     /** Under the id of a review: the state in which its roll-out ended, once the roll-out itself has been forgotten. */

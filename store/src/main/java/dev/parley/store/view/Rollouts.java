@@ -117,7 +117,7 @@ public final class Rollouts {
         NOTHING,
         APPLIED,
         REJECTED,
-        /** All sessions of the client have stopped in an orderly way. */
+        /** All sessions of the client have announced their end. */
         LEFT,
         /** The client stopped reporting without saying why. */
         VANISHED
@@ -270,6 +270,7 @@ public final class Rollouts {
         return reader.get()
                 .session(report.session())
                 .map(session -> session.status() != report.status()
+                        || (report.isOrderly() && !session.isOrderly())
                         || (session.vanished() && report.status() != TrialStatus.TRYING)
                         || session.replacedAge().isPresent()
                         || session.heardAge() < timing(view, rollout.id()).outageAge()

@@ -55,8 +55,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class StageEvidenceTest {
     private static final QueryResult ZERO = QueryResult.failing("{zone=a} was 0");
 
-    private static final Census CENSUS =
-            new Census(List.of(new Census.Group(Target.PATHS, List.of(), 0, false, List.of())), true, 0);
+    private static final Census CENSUS = new Census(
+            List.of(new Census.Group(Target.PATHS, List.of(), 0, false, List.of(), "", List.of())), true, 0, "");
 
     private final StateScript script = new StateScript();
     private final long epoch = script.leadUpgraded();
@@ -189,7 +189,7 @@ final class StageEvidenceTest {
     @Test
     void aSessionThatGotTheValueAndNeverReportedPausesTheStage() {
         beginWithCanary();
-        script.run(new RolloutCommand.NoteSessions(id, since(), List.of("web-2"), List.of("a")));
+        script.run(new RolloutCommand.NoteSessions(id, since(), List.of("web-2"), List.of("a"), ""));
         assertEquals(PAUSED, after(80));
         assertReason("web-2");
     }
@@ -232,7 +232,8 @@ final class StageEvidenceTest {
         report("web-1/a", LEFT);
         report("web-1/a", HEALTHY);
         restart();
-        assertEquals(FINISHED, after(41));
+        assertEquals(hasTargets ? RUNNING : FINISHED, after(59));
+        assertEquals(FINISHED, after(3));
     }
 
     @Test
@@ -249,7 +250,7 @@ final class StageEvidenceTest {
         after(20);
         live.put("web-1/a", LEFT);
         assertEquals(PAUSED, after(41));
-        assertReason("no instance is left in stage 1");
+        assertReason(hasTargets ? "web-1 left after 20 s" : "no instance is left in stage 1");
     }
 
     @Test
@@ -334,8 +335,9 @@ final class StageEvidenceTest {
 
     @ParameterizedTest
     @CsvSource({"5, 60", "45, 106"})
-    void onlyALongGapBetweenCanariesExtendsTheStage(int gapSeconds, int stageSeconds) {
-        beginWithCanary();
+    void onlyALongGapBetweenCanariesExtendsTheStageInOlderEntries(int gapSeconds, int stageSeconds) {
+        begin(15, 1, Optional.empty());
+        live.put("web-1/a", HEALTHY);
         after(10);
         live.put("web-1/a", LEFT);
         after(gapSeconds);
@@ -355,15 +357,16 @@ final class StageEvidenceTest {
         assertReason("web-1 stopped reporting");
     }
 
-    @Test
-    void aStageEndsAlthoughItsCanaryHasHadMoreSessionsThanAreKept() {
-        begin();
+    @ParameterizedTest
+    @CsvSource({"15, FINISHED", "16, PAUSED"})
+    void moreShortLivesThanAreKeptPassTheStageOnlyInOlderEntries(int level, Rollout.State expected) {
+        begin(level, 1, Optional.empty());
         for (int second = 0; second <= 60; second++) {
             report("web-1/" + second, HEALTHY);
             after(1);
             report("web-1/" + second, LEFT);
         }
-        assertEquals(FINISHED, rollout().state());
+        assertEquals(hasTargets ? expected : FINISHED, rollout().state());
     }
 
     @Test

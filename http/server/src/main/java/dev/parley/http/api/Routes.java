@@ -100,6 +100,7 @@ import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
 import dev.parley.http.api.secret.CredentialResealResource;
 import dev.parley.http.api.secret.CredentialSealer;
+import dev.parley.http.api.secret.ReasonMask;
 import dev.parley.http.api.secret.SecretHealth;
 import dev.parley.http.api.secret.SecretListResource;
 import dev.parley.http.api.settings.HttpConfig;
@@ -167,7 +168,8 @@ public final class Routes implements Protocol {
         ConfigClients clients = new ConfigClients(new RolloutReaders(replica));
         var digestReads = new DigestReads(longPoll, clients, instances);
         var exposures = new ExposureCache();
-        var instanceReads = new InstanceReads(instances, exposures, clients.reader(), nanos);
+        var reasonMask = new ReasonMask(config.sealingKeys());
+        var instanceReads = new InstanceReads(instances, exposures, clients.reader(), reasonMask, nanos);
         applicationReads = new ApplicationReads(digestReads, config.sealingKeys(), instanceReads);
         censusLoop = new CensusLoop(replica, directory, instanceReads, nanos);
         var sealer =
@@ -246,8 +248,8 @@ public final class Routes implements Protocol {
                 new ConfigRolloutResource(configChanges, node.healthQueries()),
                 new ConfigReviewResource(configChanges, reviewEffects, node.healthQueries()),
                 new ConfigProtectionResource(),
-                new ConfigAckResource(),
-                new ConfigTrialResource(),
+                new ConfigAckResource(reasonMask),
+                new ConfigTrialResource(reasonMask),
                 new ConfigNameResource(),
                 new ConfigOverviewResource(applicationReads, reviewEffects),
                 new ConfigInstanceResource(

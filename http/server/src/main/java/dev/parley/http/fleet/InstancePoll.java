@@ -18,14 +18,25 @@ import java.util.stream.IntStream;
  *
  * @param received the version that the verdict is about
  * @param running the last version that the program ran well
+ * @param parent identifies the process that forked this worker; empty for any other process
+ * @param isOrderly whether the instance is leaving, and knows that it is not failing
  */
 public record InstancePoll(
-        Verdict verdict, Optional<VersionTag> received, Optional<VersionTag> running, String reason) {
+        Verdict verdict,
+        Optional<VersionTag> received,
+        Optional<VersionTag> running,
+        String reason,
+        String parent,
+        boolean isOrderly) {
     public enum Verdict {
         TRYING,
         HEALTHY,
         REJECTED,
         LEAVING
+    }
+
+    public InstancePoll withReason(String masked) {
+        return new InstancePoll(verdict, received, running, masked, parent, isOrderly);
     }
 
     /** Whether the poll can contain anything to record. The polls of an idle fleet do not. */
@@ -52,7 +63,14 @@ public record InstancePoll(
                             view,
                             Rollouts.find(view, trial.rollout()).orElseThrow(),
                             new RolloutCommand.ReportTrial(
-                                    trial.rollout(), trial.since(), client, instance.session(), status, reason, age)))
+                                    trial.rollout(),
+                                    trial.since(),
+                                    client,
+                                    instance.session(),
+                                    status,
+                                    reason,
+                                    age,
+                                    isOrderly)))
                     .ifPresent(status -> trials.add(new InstanceReport.Trial(trial.rollout(), trial.since(), status)));
         }
         int mask = layersToReport();
@@ -63,6 +81,7 @@ public record InstancePoll(
                 .filter(mayReport)
                 .toList();
         long revision = received.map(VersionTag::revision).orElse(0L);
+        boolean hasTail = !trials.isEmpty() && TargetParts.areSupported(view);
         return new InstanceReport(
                 client,
                 instance.session(),
@@ -72,7 +91,10 @@ public record InstancePoll(
                 trials,
                 revision,
                 verdict == Verdict.HEALTHY,
-                layers);
+                layers,
+                hasTail ? instance.scope().part() : "",
+                hasTail ? parent : "",
+                hasTail && isOrderly);
     }
 
     private Optional<TrialStatus> status(RolloutExposure.Trial trial) {
@@ -97,11 +119,13 @@ public record InstancePoll(
 
     /**
      * A failure with a new version is blamed on what that version added. A roll-out that is spared in this way has to be run for its whole
-     * time again, because its own failure may have been late. Nothing tells which roll-out caused a late failure, so all are blamed.
+     * time again, because its own failure may have been late. If the version added no roll-out, the failure is late or comes from a
+     * combination with a new stable value. Nothing tells which roll-out caused it, so all are blamed.
      */
     private boolean isBlamed(long rollout) {
-        return running.filter(well -> !isReceived(well) && well.rollouts().contains(rollout))
-                .isEmpty();
+        List<Long> ranWell = running.map(VersionTag::rollouts).orElse(List.of());
+        return !ranWell.contains(rollout)
+                || ranWell.containsAll(received.orElseThrow().rollouts());
     }
 
     private boolean isReceived(VersionTag version) {

@@ -50,6 +50,15 @@ public record ProgramScope(List<String> overrides, String uses) {
         return changed.startsWith(used) || used.startsWith(changed);
     }
 
+    /** The names that the program uses, in the form of {@link TargetParts}; empty if it uses all. */
+    public String part() {
+        return uses.isEmpty() ? "" : partOf(uses);
+    }
+
+    static String partOf(String name) {
+        return TargetParts.of(levels(name));
+    }
+
     private static String levels(String name) {
         return Spellings.relaxed(PropertyNames.withoutIndex(name)).replace('[', '.') + ".";
     }

@@ -37,7 +37,7 @@ public record Sighting(
     }
 
     /**
-     * @param reason for a rejection
+     * @param reason for a rejection, or for the lack of a verdict
      * @param revision at which the node last compared the instance's version with the configuration
      */
     public record Report(Standing standing, String reason, long revision) {
@@ -53,6 +53,14 @@ public record Sighting(
 
         public Details with(Report latest) {
             return new Details(session, scope, path, prefix, latest);
+        }
+
+        /** What the instance uses, in the form of {@link TargetParts}. The cluster records that only for sessions. */
+        String part() {
+            if (session && prefix) {
+                return TargetParts.of(path);
+            }
+            return session && !scope.uses().isEmpty() ? scope.part() : TargetParts.EVERYTHING;
         }
 
         KeyRange range() {

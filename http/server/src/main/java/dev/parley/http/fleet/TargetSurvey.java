@@ -20,6 +20,7 @@ import dev.parley.store.view.ConfigAck;
 import dev.parley.store.view.Rollout;
 import dev.parley.store.view.Rollouts;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,8 +30,10 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -38,13 +41,30 @@ import java.util.stream.Stream;
 
 /** Takes the {@link Census} of a change: finds the targets whose values it alters, and the instances that can try it. */
 public final class TargetSurvey {
-    /** Of the instances that have the value, and again of the others. It matters only for the choice, never for what counts as evidence. */
+    /** Of the instances in each {@link Role}. It matters only for the choice, never for what counts as evidence. */
     private static final int SAMPLE_MIN = 8;
 
     /** Bounds the size of a census in the log. */
     private static final int CANDIDATES_MAX = 8_192;
 
-    private record Found(Target target, List<Long> hashes, boolean hasReaders, List<Sighting> capable) {}
+    /**
+     * A target, or a part of one.
+     *
+     * @param changed the names or paths whose values change for the target
+     */
+    private record Found(
+            Target target,
+            String part,
+            Collection<String> changed,
+            List<Long> hashes,
+            boolean hasReaders,
+            List<Sighting> capable) {}
+
+    private enum Role {
+        CANARY,
+        NEWCOMER,
+        BYSTANDER
+    }
 
     private final MapView view;
     private final long revision;
@@ -68,7 +88,8 @@ public final class TargetSurvey {
 
     /** The census of a change that has not begun. */
     public Census take(Optional<RolloutPlan> plan) {
-        return take(plan.map(RolloutPlan::stages).orElse(List.of()), List.of(), client -> false);
+        return take(
+                plan.map(RolloutPlan::stages).orElse(List.of()), new Census(List.of(), false, 0, ""), client -> false);
     }
 
     /** The command that records the census of a running roll-out; empty if the cluster would learn nothing from it. */
@@ -86,22 +107,21 @@ public final class TargetSurvey {
                 : Optional.empty();
     }
 
-    /** A target stays on the list when its last instance disappears. */
+    /** A target or a part stays on the list when its last instance disappears. */
     private static Census of(MapView view, long revision, Rollout rollout, LiveInstances fleet) {
         List<ConfigChange> changes = rollout.paths().stream()
                 .map(path -> new ConfigChange(path, Rollouts.stagedValue(view, path, revision)))
                 .toList();
-        List<Target> earlier = Rollouts.census(view, rollout.id()).stream()
-                .flatMap(census -> census.groups().stream())
-                .map(Census.Group::target)
-                .toList();
+        Census earlier = Rollouts.census(view, rollout.id()).orElseThrow();
         PathTrail.Passage passage = rollout.passage();
         return new TargetSurvey(view, revision, changes, fleet)
                 .take(rollout.plan().stages(), earlier, client -> passage.since(view, client, revision)
                         .isPresent());
     }
 
-    private Census take(List<RolloutPlan.Stage> stages, List<Target> earlier, Predicate<ConfigClient> hasValue) {
+    private Census take(List<RolloutPlan.Stage> stages, Census former, Predicate<ConfigClient> hasValue) {
+        List<Target> earlier =
+                former.groups().stream().map(Census.Group::target).toList();
         List<Found> found = new ArrayList<>();
         Set<Bytes> readDirectly = new HashSet<>();
         findDirectReaders(earlier.contains(Target.PATHS), readDirectly).ifPresent(found::add);
@@ -119,16 +139,60 @@ public final class TargetSurvey {
                     .forEach((target, sightings) ->
                             find(target, sightings, readDirectly).ifPresent(found::add));
         }
-        boolean fits = found.size() <= Limits.TARGETS_MAX;
-        if (!fits) {
+        if (found.size() > Limits.TARGETS_MAX) {
             found.sort(Comparator.comparing(each -> each.capable().isEmpty()));
         }
+        String initialFleet = former.initialFleet();
+        if (!stages.isEmpty() && TargetParts.areSupported(view)) {
+            if (initialFleet.isEmpty() && fleet.isComplete()) {
+                initialFleet = InitialFleet.encode(found.stream()
+                        .flatMap(each -> each.capable().stream().map(sighting -> key(each, sighting.name())))
+                        .toList());
+            }
+            found.addAll(parts(found, former));
+        }
+        var initial = new InitialFleet(initialFleet);
         long live = found.stream().filter(each -> !each.capable().isEmpty()).count();
         List<Census.Group> groups = found.stream()
                 .limit(Limits.TARGETS_MAX)
-                .map(each -> group(each, stages, CANDIDATES_MAX / Math.max(1, live), hasValue))
+                .map(each -> group(each, stages, CANDIDATES_MAX / Math.max(1, live), hasValue, initial))
                 .toList();
-        return new Census(groups, fits && fleet.isComplete() && lists.isComplete(), 0);
+        return new Census(
+                groups, groups.size() == found.size() && fleet.isComplete() && lists.isComplete(), 0, initialFleet);
+    }
+
+    private static String key(Found found, String client) {
+        return found.target().application() + "/" + client;
+    }
+
+    private static List<Found> parts(List<Found> targets, Census former) {
+        Map<Target, List<String>> earlier = former.entries().stream()
+                .filter(Census.Group::isPart)
+                .collect(Collectors.groupingBy(
+                        Census.Group::target, Collectors.mapping(Census.Group::part, Collectors.toList())));
+        return targets.stream()
+                .flatMap(whole -> parts(whole, earlier.getOrDefault(whole.target(), List.of())))
+                .toList();
+    }
+
+    private static Stream<Found> parts(Found whole, List<String> earlier) {
+        Map<String, List<Sighting>> byScope = whole.capable().stream()
+                .collect(Collectors.groupingBy(sighting -> sighting.known().part()));
+        if (earlier.isEmpty() && Set.of(TargetParts.EVERYTHING).containsAll(byScope.keySet())) {
+            return Stream.empty();
+        }
+        List<String> changed = whole.changed().stream()
+                .map(name -> whole.target().hasLayers() ? ProgramScope.partOf(name) : TargetParts.of(name + "/"))
+                .toList();
+        SortedSet<String> parts = byScope.isEmpty() ? new TreeSet<>() : TargetParts.divide(changed, byScope.keySet());
+        parts.addAll(earlier);
+        return parts.stream().map(part -> {
+            List<Sighting> users = byScope.entrySet().stream()
+                    .filter(scope -> part.startsWith(scope.getKey()))
+                    .flatMap(scope -> scope.getValue().stream())
+                    .toList();
+            return new Found(whole.target(), part, List.of(), List.of(), !users.isEmpty(), users);
+        });
     }
 
     /** @param readDirectly receives the changed paths that are read by a client which can try them */
@@ -146,7 +210,13 @@ public final class TargetSurvey {
         boolean hasOtherPath =
                 paths.stream().anyMatch(path -> Target.layerOf(new Key(path)).isEmpty());
         return wasListed || hasOtherPath || !readers.isEmpty()
-                ? Optional.of(new Found(Target.PATHS, List.of(), !readers.isEmpty(), capable))
+                ? Optional.of(new Found(
+                        Target.PATHS,
+                        "",
+                        paths.stream().map(Bytes::utf8).toList(),
+                        List.of(),
+                        !readers.isEmpty(),
+                        capable))
                 : Optional.empty();
     }
 
@@ -200,7 +270,8 @@ public final class TargetSurvey {
                                 == ProgramScope.Reach.FULL)
                 .filter(sighting -> reports(sighting, own))
                 .toList();
-        return Optional.of(new Found(target, difference.hashes(), !sightings.isEmpty(), capable));
+        return Optional.of(
+                new Found(target, "", difference.names(), difference.hashes(), !sightings.isEmpty(), capable));
     }
 
     /** A path such as {@code flags/checkout/enabled} only looks like a layer if its clients read it directly. */
@@ -223,13 +294,19 @@ public final class TargetSurvey {
     }
 
     private static Census.Group group(
-            Found found, List<RolloutPlan.Stage> stages, long budget, Predicate<ConfigClient> hasValue) {
+            Found found,
+            List<RolloutPlan.Stage> stages,
+            long budget,
+            Predicate<ConfigClient> hasValue,
+            InitialFleet initial) {
         SortedMap<String, ConfigClient> clients = new TreeMap<>();
         found.capable()
                 .forEach(sighting ->
                         clients.putIfAbsent(sighting.name(), new ConfigClient(sighting.name(), sighting.labels())));
-        Map<Boolean, List<ConfigClient>> byValue =
-                clients.values().stream().collect(Collectors.partitioningBy(hasValue));
+        Function<ConfigClient, Role> roleOf = client -> hasValue.test(client)
+                ? Role.CANARY
+                : initial.isNew(key(found, client.name())) ? Role.NEWCOMER : Role.BYSTANDER;
+        Map<Role, List<ConfigClient>> byRole = clients.values().stream().collect(Collectors.groupingBy(roleOf));
         List<List<String>> selections = Stream.concat(
                         stages.stream().map(stage -> stage.audience().labels()), Stream.of(List.<String>of()))
                 .distinct()
@@ -238,15 +315,26 @@ public final class TargetSurvey {
                 .mapToInt(stage -> stage.audience().instances() + 1)
                 .reduce(SAMPLE_MIN, Math::max);
         long size = Math.clamp(budget / selections.size(), 2, wanted);
-        List<Census.Candidate> sample = selections.stream()
-                .flatMap(labels -> byValue.values().stream().flatMap(part -> part.stream()
+        List<ConfigClient> sample = selections.stream()
+                .flatMap(labels -> byRole.values().stream().flatMap(alike -> alike.stream()
                         .filter(client -> client.labels().containsAll(labels))
                         .limit(size)))
                 .distinct()
                 .sorted(Comparator.comparing(ConfigClient::name))
-                .map(client -> new Census.Candidate(client.name(), matchedStages(client, stages)))
                 .toList();
-        return new Census.Group(found.target(), found.hashes(), clients.size(), found.hasReaders(), sample);
+        return new Census.Group(
+                found.target(),
+                found.hashes(),
+                clients.size(),
+                found.hasReaders(),
+                sample.stream()
+                        .map(client -> new Census.Candidate(client.name(), matchedStages(client, stages)))
+                        .toList(),
+                found.part(),
+                sample.stream()
+                        .filter(client -> roleOf.apply(client) == Role.NEWCOMER)
+                        .map(ConfigClient::name)
+                        .toList());
     }
 
     private static int matchedStages(ConfigClient client, List<RolloutPlan.Stage> stages) {

@@ -64,6 +64,7 @@ final class FleetJudge {
         Rollout rollout = fleet.cluster.rollout(change.id);
         if (hasAnyFailure()
                 || fleet.sharesHostNames()
+                || fleet.hasPartialBindings
                 || !rollout.currentStage().audience().labels().isEmpty()) {
             return;
         }
@@ -72,9 +73,7 @@ final class FleetJudge {
                     .filter(instance -> instance.target.equals(target)
                             && instance.isConnected(fleet.now)
                             && instance.isReachedBy(change))
-                    .map(instance -> rollout.passage()
-                            .since(fleet.cluster.map, instance.client, fleet.cluster.revision())
-                            .isPresent())
+                    .map(instance -> fleet.hasSelected(rollout, instance))
                     .toList();
             require(!knowsAll || selected.isEmpty() || selected.contains(true), target.name() + " got no canary");
             require(
@@ -104,6 +103,7 @@ final class FleetJudge {
                                 .anyMatch(target -> isProtected(change, target)
                                         && capable(change, instance -> instance.target.equals(target))
                                                 .isEmpty());
+                    case DEPARTURES -> change.hasUnclearEnding || change.departures >= 3;
                     default -> false;
                 };
         require(isJustified || hasAnyFailure(), "the roll-out of " + change.key + " paused for no reason");
@@ -112,6 +112,12 @@ final class FleetJudge {
     void ended(SimulatedChange change, Rollout rollout) {
         change.isJudged = true;
         outcomes.merge((change.hasFailed ? "bad " : "good ") + rollout.state(), 1, Integer::sum);
+        if (!hasAnyFailure()) {
+            String cause = PauseCause.of(fleet.cluster.map, rollout)
+                    .map(known -> " " + known.text())
+                    .orElse("");
+            outcomes.merge("in a healthy fleet " + rollout.state() + cause, 1, Integer::sum);
+        }
         if (rollout.state() == Rollout.State.STOPPED) {
             require(
                     change.hasFailed || fleet.changes.stream().anyMatch(other -> mayBeConfused(change, other)),
@@ -127,8 +133,9 @@ final class FleetJudge {
     }
 
     private void judgeStableValue(SimulatedChange change) {
+        // A crash that looks like a departure is no rejection, so the protection against it is the stay below.
         require(
-                change.firstFailureAt >= change.dueAt,
+                change.firstFailureAt >= change.dueAt || change.failure == SimulatedChange.Failure.SAYS_LEAVING,
                 change.key + " became stable although a program had failed with it");
         require(
                 !change.seconds.isEmpty() || change.continued > 0,
@@ -136,17 +143,9 @@ final class FleetJudge {
         int required = change.canarySeconds() - SLACK_SECONDS;
         List<Target> altered = alteredTargets(change);
         boolean concernsProtection = altered.stream().anyMatch(target -> isProtected(change, target));
-        boolean hasOnlyPicks =
-                change.plan.stages().stream().allMatch(stage -> stage.audience().instances() > 0);
         for (Target target : altered) {
-            if (hasOnlyPicks && !concernsProtection && change.secondsRunBy(target) < 2 * required) {
-                require(
-                        capable(change, instance -> instance.target.equals(target))
-                                        .isEmpty()
-                                || change.secondsByInstance.entrySet().stream()
-                                        .anyMatch(ran ->
-                                                ran.getKey().target.equals(target) && ran.getValue() >= required),
-                        "no canary of " + target.name() + " ran " + change.key + " for the whole time");
+            if (!concernsProtection || isProtected(change, target)) {
+                SimulatedChange.SECTIONS.forEach(section -> requireStay(change, target, section, required));
             }
             if (change.secondsRunBy(target) >= required || (concernsProtection && !isProtected(change, target))) {
                 continue;
@@ -166,5 +165,21 @@ final class FleetJudge {
                     change.vouchedSeconds() + SLACK_SECONDS >= change.plannedSeconds(),
                     "the health query of " + change.key + " did not pass for long enough");
         }
+    }
+
+    private void requireStay(SimulatedChange change, Target target, String section, int seconds) {
+        Predicate<SimulatedInstance> isUser = instance -> instance.target.equals(target) && instance.uses(section);
+        boolean hasStayed = change.secondsByInstance.entrySet().stream()
+                .anyMatch(ran -> isUser.test(ran.getKey()) && ran.getValue() >= seconds);
+        // An instance in a crash loop is not always connected.
+        boolean isInUse = !capable(change, isUser).isEmpty()
+                || (change.continued == 0
+                        && fleet.instances.stream()
+                                .filter(isUser)
+                                .anyMatch(instance -> instance.isRestarting(fleet.now)
+                                        && change.secondsByInstance.containsKey(instance)));
+        require(
+                hasStayed || !isInUse,
+                "no canary of " + target.name() + " ran " + section + "." + change.key + " for the whole time");
     }
 }

@@ -3,6 +3,7 @@ package dev.parley.http.fleet;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.store.Tier;
+import dev.parley.store.command.EntryCodec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,9 +14,11 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * Random fleets on the real state machine and the real selection of values. The properties {@code fleet.first} and {@code fleet.seeds}
- * choose other seeds, as in {@code .ci/test FleetModelTest -Dfleet.seeds=100000}.
+ * choose other seeds, as in {@code .ci/test FleetModelTest -Dfleet.seeds=100000}. With {@code fleet.level}, the same fleets
+ * show how the rules of an older format level fail.
  */
 final class FleetModelTest {
+    private static final int LEVEL = Integer.getInteger("fleet.level", EntryCodec.FORMAT_LEVEL);
     private static final int FIRST = Integer.getInteger("fleet.first", 0);
     private static final int SEEDS = Integer.getInteger("fleet.seeds", Tier.seeds(2_400));
 
@@ -24,8 +27,8 @@ final class FleetModelTest {
     void aBadValueStopsAtACanaryAndAGoodOneFinishes() {
         Map<String, Integer> outcomes = new TreeMap<>();
         List<String> faults = new ArrayList<>();
-        for (int seed = FIRST; seed < FIRST + SEEDS && faults.size() < 5; seed++) {
-            var fleet = new RandomFleet(seed);
+        for (int seed = FIRST; seed < FIRST + SEEDS; seed++) {
+            var fleet = new RandomFleet(seed, LEVEL);
             try {
                 fleet.run(new FleetJudge(seed, fleet, outcomes));
             } catch (AssertionError fault) {
@@ -33,7 +36,10 @@ final class FleetModelTest {
             }
         }
         System.out.println("outcomes of the roll-outs: " + outcomes);
-        assertTrue(faults.isEmpty(), () -> String.join("\n\n", faults));
+        assertTrue(
+                faults.isEmpty(),
+                () -> faults.size() + " fleets failed:\n"
+                        + String.join("\n\n", faults.subList(0, Math.min(5, faults.size()))));
         for (String outcome : List.of("good FINISHED", "good PAUSED", "bad STOPPED", "bad PAUSED")) {
             assertTrue(
                     outcomes.getOrDefault(outcome, 0) >= SEEDS / 100, () -> "too few are " + outcome + ": " + outcomes);

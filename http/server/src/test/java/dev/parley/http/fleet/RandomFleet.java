@@ -4,11 +4,14 @@ import dev.parley.store.canary.PauseCause;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ProtectionCommand;
 import dev.parley.store.command.RolloutCommand;
+import dev.parley.store.rollout.ConfigClient;
 import dev.parley.store.rollout.QueryResult;
 import dev.parley.store.rollout.Target;
 import dev.parley.store.view.Rollout;
 import dev.parley.store.view.Rollouts;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,13 +29,14 @@ final class RandomFleet {
     /** No fault begins after this second, so that every roll-out can come to rest. */
     private static final int CALM_FROM = 90;
 
-    private static final int LAST_SECOND = 600;
+    private static final int LAST_SECOND = 1_800;
 
-    final SimulatedCluster cluster = new SimulatedCluster();
+    final SimulatedCluster cluster;
     final List<String> services;
     final List<SimulatedInstance> instances = new ArrayList<>();
     final List<SimulatedChange> changes = new ArrayList<>();
     final boolean isProtected;
+    final boolean hasPartialBindings;
     int now;
 
     /** The last second at which an instance came or went. */
@@ -46,20 +50,27 @@ final class RandomFleet {
     /** Whether an operator continues without looking, which must not let a protected value pass. */
     private final boolean hasCarelessOperator;
 
+    /** Whether a crashed instance comes back under a new name. */
+    private final boolean renamesInstances;
+
+    private final Deque<SimulatedInstance> toDeploy = new ArrayDeque<>();
     private int frozenUntil;
     private int secondNodeSilentUntil;
     private int queryDownUntil;
 
-    RandomFleet(long seed) {
+    RandomFleet(long seed, int formatLevel) {
+        cluster = new SimulatedCluster(formatLevel);
         random = new SplittableRandom(seed);
         services = List.of("orders", "billing", "mail").subList(0, random.nextInt(1, 4));
         isProtected = random.nextInt(3) == 0;
         sharesHostNames = random.nextInt(4) == 0;
         hasFaults = random.nextInt(3) > 0;
         hasCarelessOperator = random.nextBoolean();
+        hasPartialBindings = random.nextInt(3) == 0;
+        renamesInstances = random.nextBoolean();
         drawLayers();
         secondNodeSilentUntil = hasFaults && random.nextInt(5) == 0 ? random.nextInt(5, 30) : 0;
-        cluster.must(SimulatedCluster.release(stored));
+        cluster.must(SimulatedCluster.release(SimulatedChange.inSections(stored)));
         if (isProtected) {
             cluster.protect("prod");
         }
@@ -88,7 +99,31 @@ final class RandomFleet {
                 .filter(other -> !sharesHostNames || other.target.application().equals(service))
                 .count();
         var target = new Target(service, PROFILES.get(List.of(0, 1, 1, 1, 2).get(random.nextInt(5))));
-        instances.add(new SimulatedInstance(random, "host-" + number, target, now));
+        var client = new ConfigClient("host-" + number, List.of("zone=" + random.nextInt(3)));
+        instances.add(new SimulatedInstance(
+                client, target, SimulatedInstance.Program.draw(random, hasPartialBindings), random.nextBoolean(), now));
+    }
+
+    private void remove(SimulatedInstance instance) {
+        for (SimulatedChange change : changes) {
+            if (change.id > 0 && hasSelected(cluster.rollout(change.id), instance)) {
+                change.departures++;
+                change.hasUnclearEnding |= instance.hidesItsEndings();
+            }
+        }
+        instance.leave(cluster);
+        churnedAt = now;
+    }
+
+    boolean hasSelected(Rollout rollout, SimulatedInstance instance) {
+        return rollout.passage()
+                .since(cluster.map, instance.client, cluster.revision())
+                .isPresent();
+    }
+
+    private void replace(SimulatedInstance instance) {
+        remove(instance);
+        instances.add(instance.replacement("pod-" + instances.size(), now));
     }
 
     boolean sharesHostNames() {
@@ -111,6 +146,15 @@ final class RandomFleet {
                         .filter(change -> change.failure == SimulatedChange.Failure.KILLED)
                         .forEach(change -> change.firstFailureAt = Integer.MAX_VALUE);
             }
+            if (renamesInstances) {
+                instances.stream()
+                        .filter(SimulatedInstance::isCrashing)
+                        .toList()
+                        .forEach(this::replace);
+            }
+            Optional.ofNullable(toDeploy.poll())
+                    .filter(next -> next.isAlive(now))
+                    .ifPresent(this::replace);
             changes.stream().filter(change -> !change.isJudged).forEach(change -> lead(change, judge));
             Confirmations confirmations = Confirmations.of(cluster.map);
             instances.forEach(instance -> instance.talk(cluster, confirmations, now));
@@ -128,10 +172,7 @@ final class RandomFleet {
                 addInstance();
                 churnedAt = now;
             }
-            case 3, 4, 5 -> {
-                any.ifPresent(instance -> instance.leave(cluster));
-                churnedAt = now;
-            }
+            case 3, 4, 5 -> any.ifPresent(this::remove);
             case 6, 7, 8, 9, 10, 11, 12, 13 ->
                 any.filter(instance -> changes.stream().noneMatch(instance::isReachedBy))
                         .ifPresent(bystander ->
@@ -146,6 +187,7 @@ final class RandomFleet {
             }
             case 16, 17 -> secondNodeSilentUntil = now + random.nextInt(5, 30);
             case 18, 19, 20 -> queryDownUntil = now + random.nextInt(5, 40);
+            case 21 -> toDeploy.addAll(alive);
             default -> {}
         }
         return 1;
@@ -155,7 +197,7 @@ final class RandomFleet {
         boolean isComplete = now >= secondNodeSilentUntil;
         return new LiveInstances(
                 instances.stream()
-                        .filter(instance -> instance.isConnected(now) && (isComplete || !instance.isOnSecondNode))
+                        .filter(instance -> instance.isListed(now) && (isComplete || !instance.isOnSecondNode))
                         .collect(Collectors.groupingBy(
                                 instance -> instance.target.application(),
                                 Collectors.mapping(SimulatedInstance::sighting, Collectors.toList()))),

@@ -25,11 +25,16 @@ final class SimulatedChange {
         AT_START,
         LATE,
         KILLED,
-        HANGS
+        HANGS,
+        /** The program crashes, and its exit hook says {@code leaving}. */
+        SAYS_LEAVING
     }
 
     /** The value of every roll-out. Stored values are smaller. */
     static final String VALUE = "5000";
+
+    /** Every key exists in both sections, of which a program may bind only one. */
+    static final List<String> SECTIONS = List.of("db", "mail");
 
     final String key;
     final Set<String> layers = new TreeSet<>();
@@ -41,17 +46,24 @@ final class SimulatedChange {
     /** The service that cannot run the value; empty if none can. */
     private final String victim;
 
+    private final String badSection;
+
     private final Map<String, String> stored;
 
     /** For each target, the seconds in which one of its programs was running the value. */
     final Map<Target, BitSet> seconds = new HashMap<>();
 
+    /** The longest time for which each instance has run the value without a restart. */
     final Map<SimulatedInstance, Integer> secondsByInstance = new HashMap<>();
 
     /** Whether the health query passed, for each second in which it was evaluated. */
     final NavigableMap<Integer, Boolean> evaluations = new TreeMap<>();
 
     boolean hasFailed;
+    /** Whether an instance has left the value in an orderly way without being able to say so. */
+    boolean hasUnclearEnding;
+
+    int departures;
 
     /** Whether another value has failed in a program that had not yet run this one well. */
     boolean wasNewAtFailure;
@@ -91,11 +103,19 @@ final class SimulatedChange {
         plan = new RolloutPlan(stages, one, one, random.nextInt(5) == 0 ? Optional.of("up") : Optional.empty());
         failure = random.nextBoolean() ? Failure.NONE : Failure.values()[random.nextInt(1, Failure.values().length)];
         failsAfter = random.nextInt(4, canarySeconds() - 4);
+        badSection = SECTIONS.get(random.nextInt(2));
         victim = random.nextBoolean() ? "" : services.get(random.nextInt(services.size()));
     }
 
     Map<String, String> values() {
-        return layers.stream().collect(Collectors.toMap(layer -> layer + key, layer -> VALUE));
+        return inSections(layers.stream().collect(Collectors.toMap(layer -> layer + key, layer -> VALUE)));
+    }
+
+    static Map<String, String> inSections(Map<String, String> values) {
+        Map<String, String> paths = new TreeMap<>();
+        values.forEach((path, value) ->
+                SECTIONS.forEach(section -> paths.put(path.replaceFirst("/(?=\\w+$)", "/" + section + "/"), value)));
+        return paths;
     }
 
     int canarySeconds() {
@@ -144,8 +164,10 @@ final class SimulatedChange {
                                 layers.contains(layer) && (layer.endsWith("/prod/") || layer.endsWith("/_base/")));
     }
 
-    boolean harms(Target target) {
-        return failure != Failure.NONE && (victim.isEmpty() || victim.equals(target.application()));
+    boolean harms(SimulatedInstance instance) {
+        return instance.uses(badSection)
+                && failure != Failure.NONE
+                && (victim.isEmpty() || victim.equals(instance.target.application()));
     }
 
     int secondsRunBy(Target target) {
@@ -155,6 +177,6 @@ final class SimulatedChange {
     @Override
     public String toString() {
         return key + " in " + layers + " from second " + startsAt + ", " + failure + " after " + failsAfter + " for '"
-                + victim + "', " + plan;
+                + victim + "' in " + badSection + ", " + plan;
     }
 }

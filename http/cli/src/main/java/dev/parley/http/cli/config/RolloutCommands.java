@@ -73,11 +73,17 @@ final class RolloutCommands {
                 + (reason.isEmpty() ? "" : "  (" + reason + ")");
     }
 
-    /** How to go on, if the roll-out has paused for its untried targets. */
+    /** How to go on, if the roll-out has paused for lack of a canary. */
     private static List<String> advice(JsonNode rollout) {
-        return rollout.path("cause").asText().equals("untried")
-                ? Targets.of(rollout).pauseAdvice(rollout.path("id").asText())
-                : List.of();
+        String id = rollout.path("id").asText();
+        return switch (rollout.path("cause").asText()) {
+            case "untried" -> Targets.of(rollout).pauseAdvice(id);
+            case "departures" ->
+                List.of(
+                        "if the logs of these instances show no crash, run: parley config rollout continue " + id,
+                        "if a target has only short-lived instances, add --untried with its name");
+            default -> List.of();
+        };
     }
 
     private static String countIfAny(JsonNode clients, String status) {

@@ -82,7 +82,7 @@ final class RunLoop implements AutoCloseable {
         runner.signalReceived(name);
         if (runner.isStopRequested()) {
             // The supervisor may kill this process before the program has finished stopping.
-            session.leave();
+            session.leaveOrderly();
             limiter.ifPresent(RestartLimiter::cancel);
         }
     }
@@ -98,7 +98,9 @@ final class RunLoop implements AutoCloseable {
         awaitFirstRead();
         limiter.ifPresent(RestartLimiter::checkAccess);
         int exitCode = carryOutActions();
-        if (exitCode != ExitCode.OK && !runner.isStopRequested() && !session.hasOffer()) {
+        if (exitCode == ExitCode.OK) {
+            session.leaveOrderly();
+        } else if (!runner.isStopRequested() && !session.hasOffer()) {
             limiter.ifPresent(RestartLimiter::programFailed);
         }
         return exitCode;
@@ -131,7 +133,7 @@ final class RunLoop implements AutoCloseable {
                     check.config().version().ifPresent(version -> session.checked(version, check.passed()));
                 case BeginTurn begin -> limiter.orElseThrow().beginTurn(begin.config());
                 case EndTurn end -> limiter.orElseThrow().endTurn(end.hasRestarted());
-                case StopFollowing stop -> session.leave();
+                case StopFollowing stop -> session.leaveOrderly();
                 case SaveConfig save -> {
                     logWarnings(save.config());
                     cache.ifPresent(file -> file.save(save.config()));

@@ -23,6 +23,7 @@ import dev.parley.store.command.Submission;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.Leadership;
+import dev.parley.store.view.Rollouts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -163,6 +164,41 @@ final class RunLoopTest {
         assertEquals(
                 formatLevel == LEVEL_OF_1_0 ? 1 : 0,
                 server.get(rollout).json().at("/clients/read").asInt());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"signal", "exit"})
+    void aStopSignalAndExitCodeZeroAreOrderlyEndings(String ending) throws Exception {
+        String application = "ends-by-" + ending;
+        set(application + "/prod/db/pool", "20");
+        String rollout = beginRollout(application + "/prod/db/pool", "30");
+        TestRun run = run(
+                node(),
+                "until [ -e \"$DIR/done\" ]; do sleep 0.1; done",
+                application,
+                "--client",
+                "e,zone=a",
+                "--settle",
+                "0s");
+        awaitStatus(rollout, "applied");
+
+        if (ending.equals("exit")) {
+            Files.createFile(directory.resolve("done"));
+        } else {
+            run.close();
+        }
+
+        awaitStatus(rollout, "left");
+        long id = server.get(rollout).json().path("id").asLong();
+        try (StateView view = server.node().replica().view().orElseThrow()) {
+            assertEquals(
+                    formatLevel != LEVEL_OF_1_0,
+                    Rollouts.reader(view, id, "e")
+                            .orElseThrow()
+                            .sessions()
+                            .getFirst()
+                            .isOrderly());
+        }
     }
 
     @Test

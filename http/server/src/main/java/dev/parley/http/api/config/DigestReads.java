@@ -120,6 +120,7 @@ public final class DigestReads {
          * @param ranges the paths whose change can alter the response
          */
         CompletableFuture<Supplier<Answer>> start(List<KeyRange> ranges, Function<OpenRead, Answer> evaluate) {
+            session.ifPresent(own -> own.restrictTo(ranges.getFirst()));
             Optional<Duration> wait = waitOf(request, level);
             if (wait.isPresent()) {
                 Optional<InstanceRegistry.Visit> visit = instances.visitOfPaths(request, params, ranges.getFirst());

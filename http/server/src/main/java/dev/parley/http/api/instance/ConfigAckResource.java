@@ -10,6 +10,7 @@ import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
 import dev.parley.http.api.route.RouteRights;
+import dev.parley.http.api.secret.ReasonMask;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Cursor;
@@ -48,6 +49,12 @@ public final class ConfigAckResource implements Resource {
     private static final List<String> GET_PARAMETERS = parameters();
     private static final List<String> FIELDS = List.of("client", "path", "prefix", "revision", "status", "reason");
 
+    private final ReasonMask mask;
+
+    public ConfigAckResource(ReasonMask mask) {
+        this.mask = mask;
+    }
+
     private static List<String> parameters() {
         List<String> parameters = new ArrayList<>(List.of("client", "path", "prefix", "status", "limit", "after"));
         parameters.addAll(ReadLevel.PARAMETERS);
@@ -71,11 +78,27 @@ public final class ConfigAckResource implements Resource {
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
-        Command command = JsonObject.read(request, content, ConfigAckResource::command);
+        Command command = masked(request, JsonObject.read(request, content, ConfigAckResource::command), timeout);
         return companions.write(request.replica(), command, request, content, timeout);
     }
 
-    private static Command command(JsonObject body) {
+    private Command masked(ApiRequest request, ConfigCommand.ReportConfig report, Duration timeout) {
+        if (report.reason().isEmpty()) {
+            return report;
+        }
+        try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), timeout).open(request.replica())) {
+            String reason = mask.apply(
+                    report.reason(),
+                    request.caller(),
+                    read,
+                    ReasonMask.layersAround(report.scope().text().utf8()),
+                    List.of(report.revision()));
+            return new ConfigCommand.ReportConfig(
+                    report.client(), report.scope(), report.revision(), report.applied(), reason);
+        }
+    }
+
+    private static ConfigCommand.ReportConfig command(JsonObject body) {
         body.only(FIELDS);
         return new ConfigCommand.ReportConfig(
                 client(body), scope(body), revision(body), applied(body.requiredText("status")), reason(body));

@@ -186,7 +186,7 @@ public final class ConfigInstanceResource implements Resource {
         json.name("node").text(sighting.node());
         json.name("last_seen").text(Times.format(epochMillis.getAsLong() - sighting.absentMillis()));
         json.name("state").text(status.state().name().toLowerCase(Locale.ROOT));
-        status.rejection().ifPresent(reason -> json.name("reason").text(reason));
+        status.reason().ifPresent(reason -> json.name("reason").text(reason));
         json.end();
     }
 }

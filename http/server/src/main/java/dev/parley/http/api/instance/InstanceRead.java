@@ -9,6 +9,7 @@ import dev.parley.http.fleet.InstancePoll;
 import dev.parley.http.fleet.ProgramScope;
 import dev.parley.http.fleet.RolloutExposure;
 import dev.parley.http.fleet.Sighting;
+import dev.parley.http.fleet.TargetParts;
 import dev.parley.http.fleet.VersionTag;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Conditions;
@@ -35,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +59,8 @@ public final class InstanceRead {
 
     /** The version that the instance has, with a receipt if its report was recorded. */
     private Optional<VersionTag> known;
+
+    private @Nullable String maskedReason;
 
     private volatile long reportAge;
     private volatile boolean mustEnd;
@@ -99,8 +103,9 @@ public final class InstanceRead {
                 return true;
             }
             authorize.accept(read);
-            report = poll.report(read.view(), instance, node.exposure(read, instance), layer -> request.caller()
-                    .may(Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(layer)))));
+            report = poll.withReason(maskedReason(poll, read))
+                    .report(read.view(), instance, node.exposure(read, instance), layer -> request.caller()
+                            .may(Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(layer)))));
         }
         reportAge = report.age();
         if (!report.isEmpty()) {
@@ -116,6 +121,19 @@ public final class InstanceRead {
             known = poll.receipt();
         }
         return true;
+    }
+
+    private String maskedReason(InstancePoll report, OpenRead read) {
+        if (report.reason().isEmpty()) {
+            return "";
+        }
+        if (maskedReason == null) {
+            List<Long> revisions = Stream.concat(report.received().stream(), report.running().stream())
+                    .map(VersionTag::revision)
+                    .toList();
+            maskedReason = node.mask().apply(report.reason(), request.caller(), read, instance.layers(), revisions);
+        }
+        return maskedReason;
     }
 
     /** Whether a waiting poll must end although nothing has changed. Any thread; once true, it stays true. */
@@ -211,7 +229,8 @@ public final class InstanceRead {
                 InstancePoll report, String digest, List<Integer> layerHashes, Supplier<Answer> body) {
             List<Long> rollouts = exposure.delivered();
             Optional<VersionTag> same = known.filter(tag -> tag.names(digest, rollouts));
-            visit.admit(new Sighting.Report(report.standing(same.isPresent()), report.reason(), read.revision()));
+            visit.admit(new Sighting.Report(
+                    report.standing(same.isPresent()), maskedReason(report, read), read.revision()));
             VersionTag tag =
                     same.orElseGet(() -> VersionTag.after(known, digest, rollouts, read.revision(), layerHashes));
             return (same.isPresent() ? Answer.of(304) : body.get())
@@ -242,8 +261,10 @@ public final class InstanceRead {
             }
             String session = SessionRead.isSupported(read) ? instance.session() : "";
             String target = knowsTargets ? instance.target().name() : "";
-            notes.forEach((trial, status) ->
-                    node.readers().note(trial.rollout(), instance.client(), session, trial.since(), target, status));
+            String uses =
+                    TargetParts.areSupported(read.view()) ? instance.scope().part() : "";
+            notes.forEach((trial, status) -> node.readers()
+                    .note(trial.rollout(), instance.client(), session, trial.since(), target, uses, status));
         }
     }
 }

@@ -4,6 +4,7 @@ import dev.parley.coordination.config.RolloutReaders;
 import dev.parley.http.api.read.ConfigClients;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.route.ApiRequest;
+import dev.parley.http.api.secret.ReasonMask;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.fleet.Confirmations;
 import dev.parley.http.fleet.InstanceIdentity;
@@ -25,14 +26,20 @@ public final class InstanceReads {
     private final InstanceRegistry registry;
     private final ExposureCache exposures;
     private final RolloutReaders readers;
+    private final ReasonMask mask;
     private final LongSupplier nanos;
     private volatile Confirmations confirmations = Confirmations.NONE;
 
     public InstanceReads(
-            InstanceRegistry registry, ExposureCache exposures, RolloutReaders readers, LongSupplier nanos) {
+            InstanceRegistry registry,
+            ExposureCache exposures,
+            RolloutReaders readers,
+            ReasonMask mask,
+            LongSupplier nanos) {
         this.registry = registry;
         this.exposures = exposures;
         this.readers = readers;
+        this.mask = mask;
         this.nanos = nanos;
     }
 
@@ -79,6 +86,10 @@ public final class InstanceReads {
 
     RolloutExposure exposure(OpenRead read, InstanceIdentity instance) {
         return exposures.of(read, instance);
+    }
+
+    ReasonMask mask() {
+        return mask;
     }
 
     RolloutReaders readers() {

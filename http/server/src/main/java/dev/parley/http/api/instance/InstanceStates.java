@@ -45,8 +45,8 @@ final class InstanceStates {
         GONE
     }
 
-    /** @param rejection why the instance rejects its configuration, or did so before it went away */
-    record Status(State state, Optional<String> rejection) {}
+    /** @param reason why the instance has no verdict, rejects its configuration, or did so before it went away */
+    record Status(State state, Optional<String> reason) {}
 
     /**
      * What all instances have in common about a layer.
@@ -89,9 +89,11 @@ final class InstanceStates {
                 : fromPoll(sighting, client, layers);
         List<PathTrail.Passage> rollouts =
                 layers.stream().flatMap(layer -> layer.rollouts().stream()).toList();
-        Optional<String> rejection = own.rejection().or(() -> rollouts.stream()
-                .flatMap(rollout -> rejection(rollout, client).stream())
-                .findFirst());
+        Optional<String> rejection = own.reason()
+                .filter(reason -> own.state() == State.REJECTED)
+                .or(() -> rollouts.stream()
+                        .flatMap(rollout -> rejection(rollout, client).stream())
+                        .findFirst());
         if (sighting.hasGone()) {
             return new Status(State.GONE, rejection);
         }
@@ -122,20 +124,26 @@ final class InstanceStates {
         return !exposures.of(read, instance).delivered().isEmpty();
     }
 
+    private boolean mayReadAll(Sighting sighting, List<Layer> readable) {
+        return LayerNames.prefixes(List.of(application), sighting.profiles()).stream()
+                .map(Bytes::utf8)
+                .allMatch(prefix ->
+                        readable.stream().anyMatch(layer -> layer.prefix().equals(prefix))
+                                || read.view().count(Keyspace.CONFIG, KeyRange.prefix(prefix), read.revision()) == 0);
+    }
+
     /** An instance that reports in its polls has told its node, so its state does not depend on stored reports. */
     private Status fromPoll(Sighting sighting, ConfigClient client, List<Layer> readable) {
+        String reason = sighting.known().report().reason();
         return switch (sighting.known().report().standing()) {
-            case REJECTED -> {
-                boolean mayReadAll = LayerNames.prefixes(List.of(application), sighting.profiles()).stream()
-                        .map(Bytes::utf8)
-                        .allMatch(prefix -> readable.stream()
-                                        .anyMatch(layer -> layer.prefix().equals(prefix))
-                                || read.view().count(Keyspace.CONFIG, KeyRange.prefix(prefix), read.revision()) == 0);
-                yield new Status(
+            case REJECTED ->
+                new Status(
                         State.REJECTED,
-                        Optional.of(mayReadAll ? sighting.known().report().reason() : "it rejected its configuration"));
-            }
-            case BEHIND -> new Status(State.BEHIND, Optional.empty());
+                        Optional.of(mayReadAll(sighting, readable) ? reason : "it rejected its configuration"));
+            case BEHIND ->
+                new Status(
+                        State.BEHIND,
+                        Optional.of(reason).filter(text -> !text.isEmpty() && mayReadAll(sighting, readable)));
             case CURRENT, LEFT, UNREPORTED -> {
                 // The instance's node may not have got round to sending it the latest change.
                 var seen = new ClientMap(read.view(), client, ClientMap.Reader.NOBODY);

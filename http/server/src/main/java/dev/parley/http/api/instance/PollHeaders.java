@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reads the headers in which an instance reports with its poll. */
-final class PollHeaders {
+public final class PollHeaders {
     static final String VERDICT = "Parley-Verdict";
     static final String STABLE = "Parley-Stable";
 
@@ -22,6 +22,8 @@ final class PollHeaders {
     private static final String REASON = "Parley-Reason";
     private static final String OVERRIDES = "Parley-Overrides";
     private static final String USES = "Parley-Uses";
+    private static final String ENDING = "Parley-Ending";
+    private static final String PARENT = "Parley-Parent";
     private static final String SNAPSHOT = "Parley-Snapshot";
     private static final int OVERRIDES_MAX = 256;
     private static final int TEXT_CHARS_MAX = 1_000;
@@ -36,7 +38,24 @@ final class PollHeaders {
                         verdict,
                         request.firstHeader("If-None-Match").flatMap(VersionTag::parse),
                         request.header(RUNNING).flatMap(VersionTag::parse),
-                        verdict == InstancePoll.Verdict.REJECTED ? text(request, REASON) : ""));
+                        verdict == InstancePoll.Verdict.REJECTED || verdict == InstancePoll.Verdict.TRYING
+                                ? text(request, REASON)
+                                : "",
+                        parent(request),
+                        verdict == InstancePoll.Verdict.LEAVING && endsOrderly(request)));
+    }
+
+    /** Any other word counts as an unknown ending, because a refusal would lose the last report of a process. */
+    public static boolean endsOrderly(Request request) {
+        return request.firstHeader(ENDING)
+                .filter(ending -> ending.strip().equalsIgnoreCase("orderly"))
+                .isPresent();
+    }
+
+    private static String parent(Request request) {
+        return request.header(PARENT)
+                .map(parent -> SessionRead.requireSession(parent, why -> Problem.header(PARENT, PARENT + why)))
+                .orElse("");
     }
 
     private static InstancePoll.Verdict verdict(String text) {

@@ -5,15 +5,18 @@ import dev.parley.coordination.config.RolloutReaders;
 import dev.parley.http.api.read.ClientReplica;
 import dev.parley.http.api.read.ConfigClients;
 import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.fleet.TargetParts;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.Request;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.store.command.EntryCodec;
+import dev.parley.store.data.KeyRange;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.rollout.ClientMap;
 import dev.parley.store.rollout.ConfigClient;
+import dev.parley.store.rollout.TrialStatus;
 import dev.parley.store.view.ClusterState;
 import java.util.Collection;
 import java.util.Optional;
@@ -33,6 +36,8 @@ public final class SessionRead implements ClientMap.Reader {
     private final ConfigClient client;
     private final String session;
     private final SortedMap<Long, Long> sinceByRollout = new TreeMap<>();
+
+    private String uses = "";
 
     private SessionRead(ConfigClient client, String session) {
         this.client = client;
@@ -62,6 +67,11 @@ public final class SessionRead implements ClientMap.Reader {
 
     public static boolean isSupported(OpenRead read) {
         return ClusterState.formatLevel(read.view()) >= EntryCodec.LEVEL_OF_TRIALS;
+    }
+
+    /** Limits what the session vouches for to the prefix that it reads. */
+    public void restrictTo(KeyRange prefix) {
+        uses = TargetParts.of(prefix.start().utf8());
     }
 
     public Replica viewOf(Replica replica) {
@@ -100,8 +110,14 @@ public final class SessionRead implements ClientMap.Reader {
     public void finish(Request request, OpenRead read, RolloutReaders readers) {
         // The poll of an instance that has just stopped may still be waiting, and nobody would report for it.
         if (!sinceByRollout.isEmpty() && !request.isClientGone()) {
-            sinceByRollout.forEach(
-                    (rollout, since) -> readers.read(rollout, client, isSupported(read) ? session : "", since));
+            sinceByRollout.forEach((rollout, since) -> readers.note(
+                    rollout,
+                    client,
+                    isSupported(read) ? session : "",
+                    since,
+                    "",
+                    TargetParts.areSupported(read.view()) ? uses : "",
+                    TrialStatus.OFFERED));
         }
         sinceByRollout.clear();
     }

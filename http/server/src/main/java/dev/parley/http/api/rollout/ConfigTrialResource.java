@@ -4,6 +4,7 @@ import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.instance.ConfigAckResource;
+import dev.parley.http.api.instance.PollHeaders;
 import dev.parley.http.api.instance.SessionRead;
 import dev.parley.http.api.poll.WatchedRange;
 import dev.parley.http.api.read.ConfigClients;
@@ -14,7 +15,9 @@ import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
 import dev.parley.http.api.route.RouteRights;
+import dev.parley.http.api.secret.ReasonMask;
 import dev.parley.http.audit.AuditClass;
+import dev.parley.http.fleet.TargetParts;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonWriter;
@@ -49,6 +52,12 @@ public final class ConfigTrialResource implements Resource {
             .toList();
 
     private record Report(long rollout, ConfigClient client, String session, TrialStatus status, String reason) {}
+
+    private final ReasonMask mask;
+
+    public ConfigTrialResource(ReasonMask mask) {
+        this.mask = mask;
+    }
 
     @Override
     public List<Route> routes() {
@@ -89,7 +98,7 @@ public final class ConfigTrialResource implements Resource {
         ReportTrial command;
         try (OpenRead read = level.open(request.replica())) {
             Rollout rollout = find(request.caller(), read, report.rollout());
-            command = command(read, rollout, report);
+            command = command(request, read, rollout, report);
             if (!Rollouts.isWorthRecording(read.view(), rollout, command)) {
                 return response(request.caller(), read, rollout, report);
             }
@@ -138,7 +147,7 @@ public final class ConfigTrialResource implements Resource {
                         Outcomes.problem(new Outcome.RolloutUnknown(id), read.revision(), Outcomes.Asked.NOTHING)));
     }
 
-    private static ReportTrial command(OpenRead read, Rollout rollout, Report report) {
+    private ReportTrial command(ApiRequest request, OpenRead read, Rollout rollout, Report report) {
         if (!SessionRead.isSupported(read)) {
             throw read.mark(Problem.of(
                     ProblemType.NOT_IN_TRIAL,
@@ -151,14 +160,21 @@ public final class ConfigTrialResource implements Resource {
                         ProblemType.NOT_IN_TRIAL,
                         "No stage of the roll-out has reached the instance " + name
                                 + ". Send the same labels as when reading the configuration.")));
+        List<String> layers = rollout.paths().stream()
+                .flatMap(path -> ReasonMask.layersAround(path.toString()).stream())
+                .distinct()
+                .toList();
         return new ReportTrial(
                 rollout.id(),
                 since,
                 name,
                 report.session(),
                 report.status(),
-                report.reason(),
-                ClusterClock.ageMillis(read.view()));
+                mask.apply(report.reason(), request.caller(), read, layers, List.of(since)),
+                ClusterClock.ageMillis(read.view()),
+                report.status() == TrialStatus.LEFT
+                        && PollHeaders.endsOrderly(request)
+                        && TargetParts.areSupported(read.view()));
     }
 
     private static Answer response(Caller caller, OpenRead read, Rollout rollout, Report report) {

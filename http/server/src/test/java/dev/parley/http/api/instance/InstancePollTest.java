@@ -14,6 +14,7 @@ import dev.parley.store.command.ConfigScope;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Limits;
+import dev.parley.store.view.Rollouts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -165,6 +166,57 @@ final class InstancePollTest {
                 both.body(),
                 server.get(ORDERS + "&revision=" + both.revision(), "Parley-Client: web-1", snapshot)
                         .body());
+    }
+
+    @Test
+    void aRejectedVersionThatAddedNoRolloutIsBlamedOnThoseInIt() {
+        Client client = new Client("web-1").started();
+        String rollout = startForAll("orders/prod/pool", 2);
+        client.poll("healthy");
+        client.poll("healthy");
+        String running = client.version;
+        server.put("/v1/config/orders/_base/size", "2");
+        client.poll("healthy");
+        assertEquals(
+                "{\"pool\":1,\"size\":2}",
+                client.poll("rejected", "Parley-Running: " + running).body());
+        assertEquals("stopped", field(rollout, "/state"));
+    }
+
+    @Test
+    void anInstanceWithoutAVerdictCanSayWhy() {
+        Client client = new Client("web-1");
+        client.poll("trying");
+        client.poll("trying", "Parley-Reason: slow");
+        assertEquals("behind", field("/v1/config-instances/orders", "/items/0/state"));
+        assertEquals("slow", field("/v1/config-instances/orders", "/items/0/reason"));
+    }
+
+    private List<String> storedSessions(String rollout, String client) {
+        try (var view = server.node().replica().view().orElseThrow()) {
+            return Rollouts.reader(view, Long.parseLong(field(rollout, "/id")), client).stream()
+                    .flatMap(reader -> reader.sessions().stream())
+                    .map(session -> session.uses() + "," + session.parent() + "," + session.isOrderly())
+                    .toList();
+        }
+    }
+
+    @Test
+    void theClusterLearnsWhatASessionUsesAndHowItEnds() {
+        String rollout = startForAll("orders/prod/db/pool", 2);
+        Client worker = new Client("web-1", "Parley-Uses: db", "Parley-Parent: master").started();
+        worker.poll("leaving", "Parley-Ending: unknown");
+        assertEquals(List.of("/db.,master,false"), storedSessions(rollout, "web-1"));
+        worker.poll("leaving", "Parley-Ending: orderly");
+        assertEquals(List.of("/db.,master,true"), storedSessions(rollout, "web-1"));
+
+        server.get("/v1/config?prefix=orders/prod/db/", "Parley-Client: web-2", "Parley-Session: s");
+        server.post(
+                "/v1/config-trials",
+                "{\"rollout\":" + field(rollout, "/id") + ",\"session\":\"s\",\"status\":\"left\"}",
+                "Parley-Client: web-2",
+                "Parley-Ending: orderly");
+        await().untilAsserted(() -> assertEquals(List.of("/orders/prod/db/,,true"), storedSessions(rollout, "web-2")));
     }
 
     @ParameterizedTest

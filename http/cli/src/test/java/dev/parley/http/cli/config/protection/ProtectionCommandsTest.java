@@ -303,6 +303,17 @@ final class ProtectionCommandsTest {
     }
 
     @Test
+    void aPauseForDeparturesShowsThemAndHowToGoOn() throws IOException {
+        String rollout = """
+        {"id":"7","state":"paused","cause":"departures","reason":"web-1 left after 4 s"}""";
+        try (var paused = new CannedNode(Map.of("/v1/config-rollouts", rollout))) {
+            String shown = paused.run("config rollout show 7").output();
+            assertContains("(web-1 left after 4 s)", shown);
+            assertContains("show no crash, run: parley config rollout continue 7\n", shown);
+        }
+    }
+
+    @Test
     void anUntriedTargetCanBeAcceptedAtTheStart() {
         node.output("admin", "config protect --profile prod --approvers leads --except lead --staged --stage 1:1h");
 

@@ -1,0 +1,126 @@
+package dev.parley.http.api.secret;
+
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import com.google.common.base.Ascii;
+import dev.parley.coordination.secret.SealedText;
+import dev.parley.coordination.secret.SealingKeys;
+import dev.parley.http.api.caller.Caller;
+import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.appconfig.LayerNames;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Keyspace;
+import dev.parley.store.rollout.PathTrail;
+import dev.parley.store.view.ClusterState;
+import dev.parley.store.view.ConfigEntry;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Removes secrets from the reason that a client gives in a report, before the node stores it or shows it to anybody. Only secrets that the
+ * reporter may read are masked, or a report would be a way to test guesses.
+ */
+public record ReasonMask(SealingKeys keys) {
+    /** Errors often quote only a piece of a secret, such as the password in a URL, so every shared run of this length is masked. */
+    private static final int RUN_CHARS = 6;
+
+    /** The prefixes of the layers that a client which reports on a path or a prefix is likely to read as well. */
+    public static List<String> layersAround(String path) {
+        int slash = path.indexOf('/');
+        return List.of(slash < 0 ? path : path.substring(0, slash + 1), LayerNames.SHARED + "/");
+    }
+
+    /** @param revisions at which the client got its values. A roll-out that another canary has stopped is no longer in the newest state */
+    public String apply(
+            String reason, Caller caller, OpenRead read, Collection<String> prefixes, List<Long> revisions) {
+        if (reason.isEmpty() || keys.ids().isEmpty() || !caller.may(new Need.Somewhere(Verb.READ, AccessKind.SECRET))) {
+            return reason;
+        }
+        var text = new MaskedText(reason);
+        long oldest = ClusterState.compactionRevision(read.view());
+        Stream.concat(revisions.stream(), Stream.of(read.revision()))
+                .map(revision -> Math.min(Math.max(revision, oldest), read.revision()))
+                .distinct()
+                .forEach(revision -> prefixes.forEach(
+                        prefix -> hideSecrets(text, caller, read, KeyRange.prefix(Bytes.utf8(prefix)), revision)));
+        return text.toString();
+    }
+
+    private void hideSecrets(MaskedText text, Caller caller, OpenRead read, KeyRange range, long revision) {
+        read.view().scan(Keyspace.CONFIG, range, revision, false, (path, stored) -> {
+            hideSecrets(text, caller, path, ConfigEntry.of(stored).json());
+            return true;
+        });
+        read.view().scan(Keyspace.CONFIG_TRAIL, range, revision, false, (path, trail) -> {
+            PathTrail.of(trail)
+                    .running()
+                    .flatMap(PathTrail.Running::entry)
+                    .ifPresent(entry -> hideSecrets(
+                            text, caller, path, ConfigEntry.decode(entry).json()));
+            return true;
+        });
+    }
+
+    private void hideSecrets(MaskedText text, Caller caller, Key path, Bytes json) {
+        SealedText.layerOf(path.toString())
+                .filter(layer -> SealedText.needsOpening(json) && caller.may(HistoryRedactor.toOpen(layer)))
+                .ifPresent(layer -> keys.secretsIn(layer, json).forEach(secret -> {
+                    text.hide(secret.strip());
+                    text.hide(URLEncoder.encode(secret, StandardCharsets.UTF_8));
+                    text.hide(new String(JsonStringEncoder.getInstance().quoteAsString(secret)));
+                }));
+    }
+
+    private static final class MaskedText {
+        private final String text;
+        private final String lowerCase;
+        private final Set<String> runs = new HashSet<>();
+        private final BitSet hidden = new BitSet();
+
+        MaskedText(String text) {
+            this.text = text;
+            this.lowerCase = Ascii.toLowerCase(text);
+            for (int start = 0; start + RUN_CHARS <= text.length(); start++) {
+                runs.add(lowerCase.substring(start, start + RUN_CHARS));
+            }
+        }
+
+        void hide(String secret) {
+            String wanted = Ascii.toLowerCase(secret);
+            int length = Math.min(RUN_CHARS, wanted.length());
+            for (int start = 0; length > 0 && start + length <= wanted.length(); start++) {
+                String run = wanted.substring(start, start + length);
+                if (length < RUN_CHARS || runs.remove(run)) {
+                    for (int at = lowerCase.indexOf(run); at >= 0; at = lowerCase.indexOf(run, at + 1)) {
+                        hidden.set(at, at + length);
+                    }
+                }
+            }
+        }
+
+        @Override
+        public String toString() {
+            var masked = new StringBuilder();
+            boolean wasHidden = false;
+            for (int at = 0; at < text.length(); at = text.offsetByCodePoints(at, 1)) {
+                if (!hidden.get(at)) {
+                    masked.appendCodePoint(text.codePointAt(at));
+                } else if (!wasHidden) {
+                    masked.append("***");
+                }
+                wasHidden = hidden.get(at);
+            }
+            return masked.toString();
+        }
+    }
+}
