@@ -323,10 +323,15 @@
   # Bytes, PARLEY_STORAGE_RESERVE
   #reserve: 256MiB
 
-  # How long a write or an fsync may take before the disk counts as stalled, from 1s to 10m. A node with a
+  # How long a read, write or fsync may take before the disk counts as stalled, from 1s to 10m. A node with a
   # stalled disk steps aside if other nodes can take over, and returns when the disk responds.
   # A duration, PARLEY_STORAGE_STALL_TIMEOUT
   #stall-timeout: 2s
+
+  # The pause between two background scrubs, from 1s to 8760h. A scrub reads all of the node's tables at up to 8
+  # MiB a second, and verifies their checksums.
+  # A duration, PARLEY_STORAGE_SCRUB_INTERVAL
+  #scrub-interval: 24h
 
 #compaction:
   # How long old versions of keys are kept; 0s means no age limit. Use the same value on all nodes, because the

@@ -42,7 +42,8 @@ def table(repetitions: bool) -> list[Step]:
         # These repetitions keep both cores busy or limit the duration of a failover.
         Step("suite", ALWAYS, "alone", "a", 240, "./parley consistency suite --full --jobs 2", needs=("images", "jars")),
         Step("convict", ALWAYS, "alone", "a", 60, f"{SHORT_LIVED} ./parley consistency convict --jobs 2", needs=("images", "jars")),
-        Step("stalls", ALWAYS, "alone", "a", 45, "./parley soak --only disk-stalls,disk-stalls-tls,slow-disks", needs=("images", "jars")),
+        Step("stalls", ALWAYS, "alone", "a", 60, "./parley soak --only disk-stalls,disk-stalls-tls,slow-disks,read-stalls,live-damage",
+             needs=("images", "jars")),
     ] if repetitions else [
         # VoterChangeTest, InterruptedVoterChangeTest and DisasterTest cover the groups that this list leaves out.
         Step("suite", ALWAYS, "trials", "c", 40, f"{SHORT_LIVED} ./parley consistency suite --quick --group quick,secure",

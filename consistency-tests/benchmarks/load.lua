@@ -1,9 +1,10 @@
 -- One generator for both stores, so that both are measured alike:
 --   wrk ... -s load.lua URL -- parley|etcd put|get
 --   wrk ... -s load.lua URL -- parley config      # changes of the configuration, each of the next path
+--   wrk ... -s load.lua URL -- parley list        # 100 keys from a random one on
 -- LOAD_HEADER in the environment is sent with each request, such as "Authorization: Bearer …".
--- Keys: the 100,000 of parley bench, chosen at random. Values: 128 bytes. etcd's HTTP gateway takes keys and values in base64.
-local keys_count, value_bytes = 100000, 128
+-- Keys: the 100,000 of parley bench (or LOAD_KEYS), chosen at random. Values: 128 bytes. etcd's HTTP gateway takes keys and values in base64.
+local keys_count, value_bytes = tonumber(os.getenv("LOAD_KEYS") or 100000), 128
 local digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/"
 
 local function base64(text)
@@ -45,6 +46,7 @@ function init(args)
       return wrk.format("PUT", "/v1/kv/" .. key(math.random(0, keys_count - 1)), text, values[math.random(64)])
     end,
     ["parley get"] = function() return wrk.format("GET", "/v1/kv/" .. key(math.random(0, keys_count - 1))) end,
+    ["parley list"] = function() return wrk.format("GET", "/v1/kv?limit=100&start=" .. key(math.random(0, keys_count - 100))) end,
     ["parley config"] = function()
       changes = changes + 1
       return wrk.format("PUT", "/v1/config/" .. key(changes % keys_count) .. "?applied=majority", json, changes)
@@ -57,7 +59,7 @@ function init(args)
       return wrk.format("POST", "/v3/kv/range", json, '{"key":"' .. encoded[math.random(0, keys_count - 1)] .. '"}')
     end,
   }
-  request = requests[store .. " " .. operation] or error("usage: -- parley|etcd put|get, or parley config")
+  request = requests[store .. " " .. operation] or error("usage: -- parley|etcd put|get, or parley list|config")
 end
 
 function done(summary, latency)

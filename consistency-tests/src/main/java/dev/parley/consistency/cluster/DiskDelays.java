@@ -13,7 +13,7 @@ import java.util.Objects;
 
 /**
  * Stalls or slows the file calls of one node. The node preloads a library, compiled from {@code disk-delays.c}, that looks up a rule in a
- * control directory before each write and fsync. Reads, writes to mapped memory and calls such as {@code rename} are never delayed.
+ * control directory before each write, fsync and positional read. Mapped memory and calls such as {@code rename} are never delayed.
  */
 public final class DiskDelays {
     private static final String SOURCE = "disk-delays.c";
@@ -24,8 +24,16 @@ public final class DiskDelays {
 
     /** The calls that a stall blocks. */
     public enum Calls {
-        WRITES_AND_FSYNCS,
-        FSYNCS
+        WRITES_AND_FSYNCS(1 | 2),
+        FSYNCS(2),
+        READS(4);
+
+        /** The values of the library's {@code enum call}. */
+        private final int mask;
+
+        Calls(int mask) {
+            this.mask = mask;
+        }
     }
 
     private final Path control;
@@ -88,9 +96,15 @@ public final class DiskDelays {
         apply(delay.toMillis(), NodeFiles.ALL, Calls.FSYNCS);
     }
 
+    /** Makes the node's positional reads of this file fail for good. */
+    public void makeUnreadable(Path file) throws IOException {
+        int stickyBit = 1 << 9;
+        Files.setAttribute(file, "unix:mode", (int) Files.getAttribute(file, "unix:mode") | stickyBit);
+    }
+
     private void apply(long millis, NodeFiles files, Calls calls) {
         String rule = millis
-                + (calls == Calls.WRITES_AND_FSYNCS ? " 1" : " 0")
+                + " " + calls.mask
                 + (files.includesStandardError() ? " 1 " : " 0 ")
                 + dataPrefix
                 + files.prefix();

@@ -50,6 +50,11 @@ public record NodeBuild(Path java, Path jar, Optional<Path> overlay, String imag
         return command;
     }
 
+    /** Returns what {@code parley doctor} prints when it asks this node. */
+    public String doctor(Machine asked) {
+        return Shell.end(operatorCommand("doctor", "--endpoint=" + asked.url())).output();
+    }
+
     /** Returns the command that runs the ZooKeeper server of the release. */
     List<String> zookeeperCommand(Path configuration) {
         List<String> command = jvmOfRelease("128m");

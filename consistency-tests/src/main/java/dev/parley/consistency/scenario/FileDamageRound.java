@@ -90,7 +90,7 @@ final class FileDamageRound implements Round {
     }
 
     /** Returns the manifest and the files it names. A process that was killed leaves others, which the next one deletes. */
-    private static Stream<Path> inUse(Path tables) throws IOException {
+    static Stream<Path> inUse(Path tables) throws IOException {
         Path manifest = tables.resolve("MANIFEST");
         Stream<Path> named = TABLE.matcher(Files.readString(manifest, StandardCharsets.US_ASCII))
                 .results()
@@ -100,7 +100,7 @@ final class FileDamageRound implements Round {
         return Stream.concat(Stream.of(manifest), named);
     }
 
-    private static int setAside(Machine machine) {
+    static int setAside(Machine machine) {
         return Integer.parseInt(
                 machine.onDisk("ls -d tables.damaged-* 2>/dev/null | wc -l").strip());
     }

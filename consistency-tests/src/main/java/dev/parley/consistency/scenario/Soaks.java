@@ -151,7 +151,21 @@ public final class Soaks {
                     10,
                     Ability.NETWORK,
                     SMALL_VALUES,
-                    SlowProgramsRound::start));
+                    SlowProgramsRound::start),
+            new Soak(
+                    "live-damage",
+                    "changes, truncates or makes unreadable a table file that a running node has read",
+                    2 * LiveDamageRound.Harm.values().length,
+                    Ability.DISK_DELAYS,
+                    SMALL_VALUES,
+                    LiveDamageRound::start),
+            new Soak(
+                    "read-stalls",
+                    "stalls the reads of a node's tables; it must stay alive and step aside",
+                    4,
+                    Ability.DISK_DELAYS,
+                    SMALL_VALUES,
+                    ReadStallRound::start));
 
     private Soaks() {}
 

@@ -155,7 +155,11 @@ public final class Variants {
             variant(
                     "reused-revisions",
                     "a recovery reuses the revisions of lost writes",
-                    disaster("lost-majority", Setups::lostMajority)));
+                    disaster("lost-majority", Setups::lostMajority)),
+            variant(
+                    "verified-once",
+                    "a page of a table is verified only when it is first read",
+                    scripted("changed-table", LiveDamageRound::changedTable)));
 
     private Variants() {}
 

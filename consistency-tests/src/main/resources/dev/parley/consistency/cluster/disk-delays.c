@@ -1,13 +1,16 @@
 /*
- * Delays the writes and fsyncs of a JVM that preloads this library. The class DiskDelays compiles and controls it.
+ * Delays the writes, fsyncs and positional reads of a JVM that preloads this library. The class DiskDelays compiles and controls it.
  *
  * The variable DISK_DELAYS names a directory. While the file "rule" exists there, its one line selects the calls to delay:
  *
- *     MILLISECONDS WRITES STDERR PREFIX
+ *     MILLISECONDS CALLS STDERR PREFIX
  *
- * A negative number of milliseconds blocks a call for as long as the rule applies. WRITES is 1 if the rule applies to writes as well as
- * to fsyncs. The rule covers the files whose path begins with PREFIX, and also standard error if STDERR is 1. The library appends the
- * path of each delayed call to the file "delayed". No call fails, and no data is lost.
+ * A negative number of milliseconds blocks a call for as long as the rule applies. CALLS is a sum of the values of "enum call". The
+ * rule covers the files whose path begins with PREFIX, and also standard error if STDERR is 1. The library appends the path of each
+ * delayed call to the file "delayed". No delayed call fails, and no data is lost.
+ *
+ * Whatever the rule says, positional reads of a file with the sticky bit fail with EIO. Like a bad sector, that mark stays with the file
+ * when it is renamed, and does not affect a new file of the same name.
  *
  * The library is compiled on the host and may be loaded in a container with an older C library. It therefore makes system calls directly
  * instead of using dlsym, whose symbol version differs between releases of glibc.
@@ -20,13 +23,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/uio.h>
 #include <time.h>
 #include <unistd.h>
 
 enum { POLL_MILLIS = 10 };
-enum call { WRITE, SYNC };
+enum call { WRITE = 1, SYNC = 2, READ = 4 };
 
 extern char *program_invocation_short_name;
 
@@ -61,10 +65,10 @@ static long delay_millis(int fd, enum call call, char path[PATH_MAX]) {
     }
     char *rest = rule;
     long millis = strtol(rest, &rest, 10);
-    bool covers_writes = strtol(rest, &rest, 10);
+    long calls = strtol(rest, &rest, 10);
     bool covers_stderr = strtol(rest, &rest, 10);
     const char *prefix = rest + 1;
-    if (call == WRITE && !covers_writes) {
+    if (!(calls & call)) {
         return 0;
     }
     if (fd == STDERR_FILENO) {
@@ -144,4 +148,18 @@ ssize_t pwrite(int fd, const void *bytes, size_t count, off_t offset) {
 
 ssize_t pwrite64(int fd, const void *bytes, size_t count, off_t offset) {
     return pwrite(fd, bytes, count, offset);
+}
+
+ssize_t pread(int fd, void *bytes, size_t count, off_t offset) {
+    delay(fd, READ);
+    struct stat file;
+    if (syscall(SYS_fstat, fd, &file) == 0 && (file.st_mode & S_ISVTX)) {
+        errno = EIO;
+        return -1;
+    }
+    return syscall(SYS_pread64, fd, bytes, count, offset);
+}
+
+ssize_t pread64(int fd, void *bytes, size_t count, off_t offset) {
+    return pread(fd, bytes, count, offset);
 }

@@ -82,6 +82,7 @@ public record Event(
             "config_emergency",
             "config_rolled_back",
             "digest_differs",
+            "file_damaged",
             "history_conflict",
             "certificate_renewed",
             "certificate_refused",

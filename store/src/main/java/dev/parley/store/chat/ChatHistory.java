@@ -13,6 +13,8 @@ import dev.parley.store.storage.DurableDirectories;
 import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.storage.StoreFailure;
+import dev.parley.store.table.Checkpoint;
+import dev.parley.store.table.Scrub;
 import dev.parley.store.table.TableConfig;
 import dev.parley.store.table.TableStore;
 import dev.parley.store.table.TableVerification;
@@ -24,11 +26,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -295,6 +299,16 @@ public final class ChatHistory implements AutoCloseable {
     /** What is published now, for one thread, whichever; it holds files until it is closed. */
     public View view() {
         return new View(tables.view());
+    }
+
+    /** Runs a {@link Scrub} of the tables, and returns its first finding. Damaged tables are set aside at the next start. Any thread. */
+    public Optional<Scrub.Damage> scrub(IntConsumer pace) {
+        try (Checkpoint checkpoint = tables.checkpoint()) {
+            Optional<Scrub.Damage> first =
+                    Scrub.of(checkpoint, bytes -> {}, pace).stream().findFirst();
+            first.ifPresent(damage -> damaged(damage.describe()));
+            return first;
+        }
     }
 
     /** All messages at one moment. */

@@ -116,8 +116,17 @@ final class ReplicaCore {
     void submit(PendingRequest request) {
         readiness
                 .refusal(nowNanos)
-                .or(() -> queue.admit(request))
+                .or(() -> admit(request))
                 .ifPresent(why -> request.answer(new Result.NotApplied(why)));
+    }
+
+    private Optional<Refusal> admit(PendingRequest request) {
+        try {
+            return queue.admit(request);
+        } catch (DamagedTables found) {
+            replaceDamaged(found.getMessage());
+            return Optional.of(Refusal.NOT_READY);
+        }
     }
 
     /** Takes the reads of this node. */

@@ -35,7 +35,11 @@ public final class Scrub {
      * @param page of a table, where that is to blame
      * @param what in words
      */
-    public record Damage(String file, Optional<Integer> page, String what) {}
+    public record Damage(String file, Optional<Integer> page, String what) {
+        public String describe() {
+            return file + ": " + what;
+        }
+    }
 
     /**
      * @param checkpoint held until this returns

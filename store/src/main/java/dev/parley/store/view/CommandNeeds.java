@@ -88,6 +88,16 @@ public record CommandNeeds(MapView view, long revision, String user) {
         };
     }
 
+    /** Whether this is a write of keys whose needs depend on the state, because it names a lease. */
+    public static boolean tiesKeysToLeases(Command command) {
+        return switch (command) {
+            case Command.Put put -> !leasesOf(put).isEmpty();
+            case Command.Transaction transaction -> !leasesOf(transaction).isEmpty();
+            case EtcdTransaction transaction -> !leasesOf(transaction).isEmpty();
+            default -> false;
+        };
+    }
+
     private boolean isOwn(AccessKind kind, String name) {
         return !user.isEmpty()
                 && Access.ownerOf(view, kind, name).filter(user::equals).isPresent();

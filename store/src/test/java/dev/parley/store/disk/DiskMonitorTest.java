@@ -4,13 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -82,5 +89,34 @@ final class DiskMonitorTest {
         }));
         Thread.ofVirtual().start(failing);
         assertSame(full, assertThrows(ExecutionException.class, failing::get).getCause());
+    }
+
+    @Test
+    void stalledReadsAreTimedAndLeaveHalfOfTheCarriersFree() throws InterruptedException {
+        DiskCalls calls = monitor.callsOf(FileKind.TABLES);
+        int carriers = Runtime.getRuntime().availableProcessors();
+        int readers = carriers / 2 + 8;
+        var stalled = new CountDownLatch(readers);
+        var disk = new Semaphore(0);
+        var onCarriers = new AtomicInteger();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (int i = 0; i < readers; i++) {
+                var unused = threads.submit(() -> calls.read(() -> {
+                    onCarriers.addAndGet(Thread.currentThread().isVirtual() ? 1 : 0);
+                    stalled.countDown();
+                    disk.acquireUninterruptibly();
+                    return true;
+                }));
+            }
+            try {
+                assertTrue(stalled.await(1, TimeUnit.MINUTES));
+                pass(3_000);
+                assertEquals(Duration.ofSeconds(3), calls.oldestUnfinished());
+                assertTrue(onCarriers.get() <= carriers / 2, onCarriers::toString);
+            } finally {
+                disk.release(readers);
+            }
+        }
+        assertEquals(Duration.ZERO, calls.oldestUnfinished());
     }
 }

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 
 /**
  * A disk in memory that keeps of a crash no more than it must: of what was written since a sync any part, of what
- * happened to names since a sync of the directory any of it. Open files see later damage, and the cache is tiny.
+ * happened to names since a sync of the directory any of it. Open files see later damage.
  */
 public final class SimulatedDisk implements Disk {
     static final class Crash extends RuntimeException {
@@ -36,9 +36,17 @@ public final class SimulatedDisk implements Disk {
     private final Map<String, Inode> files = new TreeMap<>();
     private final Map<String, Inode> durable = new TreeMap<>();
     private final List<Renamed> unsynced = new ArrayList<>();
-    private final BlockCache cache = new BlockCache(32 << 10);
+    private final BlockCache cache;
     private long freeBytes = Long.MAX_VALUE;
     private int stepsUntilCrash = Integer.MAX_VALUE;
+
+    public SimulatedDisk() {
+        this(256 << 10);
+    }
+
+    SimulatedDisk(int cacheBytes) {
+        cache = new BlockCache(cacheBytes);
+    }
 
     void crashAfter(int steps) {
         stepsUntilCrash = steps;

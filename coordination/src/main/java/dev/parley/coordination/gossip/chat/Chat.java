@@ -9,6 +9,7 @@ import dev.parley.store.chat.ChatMessage;
 import dev.parley.store.chat.RoomRetention;
 import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.memory.MemoryAccount;
+import dev.parley.store.table.Scrub;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -36,6 +38,7 @@ public final class Chat implements AutoCloseable {
     private final ChatClock clock;
     private final Map<String, Long> sequences = new HashMap<>();
     private final Rooms rooms;
+    private final ChatHistory history;
     private final HistoryWriter writer;
     private final ChatReplication links;
     private final MemoryAccount catchUpMemory = MemoryAccount.limitedTo(MemoryBudget.CHAT_CATCH_UP.bytes());
@@ -50,6 +53,7 @@ public final class Chat implements AutoCloseable {
         this.retention = config.retention();
         this.clock = new ChatClock(epochMillis.getAsLong(), history.clock());
         this.rooms = new Rooms(history);
+        this.history = history;
         this.writer = new HistoryWriter(history, clock, this::maintain);
         this.links = new ChatReplication(mesh, self, clock, rooms, writer);
         this.retainAtNanos = nanos.getAsLong() + config.patience().toNanos();
@@ -237,6 +241,11 @@ public final class Chat implements AutoCloseable {
     /** @param origin as in {@link #post} */
     public Follower follow(String name, Optional<ChatPosition> after, int lastMax, int missedMax, Origin origin) {
         return rooms.roomToFollow(name).follow(after, lastMax, missedMax, origin, catchUpMemory);
+    }
+
+    /** See {@link ChatHistory#scrub}. */
+    public Optional<Scrub.Damage> scrub(IntConsumer pace) {
+        return history.scrub(pace);
     }
 
     /** What was acknowledged is on disk. May be called twice. */

@@ -135,7 +135,9 @@ final class NodeAssembly {
         // Loops and links, which need no tables.
         runtime.own(runtime.loops()::close);
         var exposure = new Exposure(config, runtime.replica());
-        Thread.ofVirtual().name("exposure").start(() -> exposure.remind(runtime.stop()));
+        Thread.ofVirtual()
+                .name("exposure")
+                .start(runtime.stop().retryingOnDamage(() -> exposure.remind(runtime.stop())));
         Thread.ofPlatform().daemon().name("permissions").start(() -> directory.keepPrivate(runtime.stop()));
         EnforcementMark mark = identity.enforcement();
         if (config.initialAdminToken().isPresent() && identity.knownLog().isEmpty()) {
@@ -238,6 +240,7 @@ final class NodeAssembly {
         try {
             agreed.open(progress, server, voters, board, gossip, http, monitor::mustEnd);
             agreed.startLoops(board.events(), gossip, outgoing);
+            startScrub(storeFiles, gossip, board);
             tls.ifPresent(ours -> follow(ours, cluster, board.events()));
             config.voters()
                     .map(settings -> new VoterAutopilot(settings, voters, runtime.replica(), environment.nanos()))
@@ -261,6 +264,19 @@ final class NodeAssembly {
             agreed.abandon();
             throw failure;
         }
+    }
+
+    private void startScrub(StoreFiles files, GossipParts gossip, StatusBoard board) {
+        var scrub = new BackgroundScrub(
+                files,
+                gossip.forRequests().chat(),
+                () -> !board.reports().recentlyReady().isEmpty(),
+                board.events(),
+                runtime.stop());
+        Thread.ofPlatform()
+                .daemon()
+                .name("scrub")
+                .start(() -> scrub.run(config.storage().scrubInterval()));
     }
 
     private HealthQueries startHealthQueries(PrometheusSettings settings) {

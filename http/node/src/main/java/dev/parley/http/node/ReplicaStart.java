@@ -125,7 +125,9 @@ final class ReplicaStart {
             EnsembleAccess.close(connection, () -> runtime.stop().of(AGAIN_SOON));
         } else if (connection.sendsSecret()) {
             var migration = new PasswordMigration(connection, replica);
-            Thread.ofVirtual().name("password-migration").start(() -> migration.run(runtime.stop()));
+            Thread.ofVirtual()
+                    .name("password-migration")
+                    .start(runtime.stop().retryingOnDamage(() -> migration.run(runtime.stop())));
         }
     }
 
@@ -134,11 +136,11 @@ final class ReplicaStart {
                 replica, token, setup.cluster().id(), setup.self().node());
         if (initial.isPending()) {
             Runnable release = runtime.replica().hold();
-            Thread.ofVirtual().name("initial-access").start(() -> {
+            Thread.ofVirtual().name("initial-access").start(runtime.stop().retryingOnDamage(() -> {
                 if (initial.establish(runtime.stop())) {
                     release.run();
                 }
-            });
+            }));
         }
     }
 

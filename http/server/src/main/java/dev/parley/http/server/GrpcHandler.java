@@ -65,7 +65,7 @@ final class GrpcHandler extends Handler.Abstract {
         Call call = new Call(request, response, callback);
         if (api.isPrompt(call.rpc)
                 && !access.isAuditWaitedFor()
-                && !access.mayBlockOn(tokenOf(request))
+                && !access.mayBlockOn(tokenOf(request), () -> CertificateUsers.of(request))
                 && call.exchange.hasArrived()) {
             call.attempt(call::serve);
         } else {

@@ -123,6 +123,7 @@ final class RequestDispatcher {
         private Trail trail = Trail.NONE;
 
         private Executor answering = later;
+        private boolean mayBeOnSharedThread;
 
         private Exchange(ApiRequest request, Sender sender) {
             this.request = request;
@@ -133,7 +134,7 @@ final class RequestDispatcher {
         boolean isPrompt(RouteMatch direct) {
             return direct.route().handlers().get(request.method()) instanceof Handling.Prompt
                     && !request.hasHeader("Origin")
-                    && !access.mayBlockOn(request.firstHeader("Authorization"))
+                    && !access.mayBlockOn(request.firstHeader("Authorization"), request::certificate)
                     && !access.isAuditWaitedFor();
         }
 
@@ -144,6 +145,7 @@ final class RequestDispatcher {
          */
         void servePromptly(RouteMatch direct, Executor shared) {
             answering = request.changes() ? shared : later;
+            mayBeOnSharedThread = true;
             serve(direct);
         }
 
@@ -330,6 +332,12 @@ final class RequestDispatcher {
 
         void fail(Throwable failure) {
             switch (failure) {
+                case Problem problem
+                when mayBeOnSharedThread && problem.type() == ProblemType.FORBIDDEN -> {
+                    // Explaining the refusal looks up the credential again, which may read the tables.
+                    mayBeOnSharedThread = false;
+                    later.execute(() -> fail(problem));
+                }
                 case Problem problem -> {
                     Problem reported = withUser(unauthenticatedIfRevoked(retryableIfJwtExpired(problem)));
                     trail.failed(reported.type());
@@ -370,13 +378,21 @@ final class RequestDispatcher {
 
         /** A 403 would make the client's owner look for a missing permission, although the remedy is a new credential. */
         private Problem unauthenticatedIfRevoked(Problem problem) {
-            return problem.type() == ProblemType.FORBIDDEN && !request.caller().isKnown()
+            return problem.type() == ProblemType.FORBIDDEN && isCredentialGone()
                     ? Problem.of(
                                     ProblemType.UNAUTHENTICATED,
                                     "Authorization",
                                     "The token or certificate expired or was revoked while the request was waiting.")
                             .withHeader("WWW-Authenticate", "Bearer")
                     : problem;
+        }
+
+        private boolean isCredentialGone() {
+            try {
+                return !request.caller().isKnown();
+            } catch (DamagedTables reported) {
+                return false;
+            }
         }
 
         private void complete(Answer made) {

@@ -374,8 +374,14 @@ public enum Setting {
             "storage.stall-timeout",
             SettingType.DURATION,
             "2s",
-            "How long a write or an fsync may take before the disk counts as stalled, from 1s to 10m. A node with a"
+            "How long a read, write or fsync may take before the disk counts as stalled, from 1s to 10m. A node with a"
                     + " stalled disk steps aside if other nodes can take over, and returns when the disk responds."),
+    STORAGE_SCRUB_INTERVAL(
+            "storage.scrub-interval",
+            SettingType.DURATION,
+            "24h",
+            "The pause between two background scrubs, from 1s to 8760h. A scrub reads all of the node's tables at up"
+                    + " to 8 MiB a second, and verifies their checksums."),
     COMPACTION_AGE(
             "compaction.age",
             SettingType.DURATION,

@@ -7,13 +7,19 @@ import java.time.Duration;
  * @param reserveBytes of the disk
  */
 public record StorageSettings(
-        long memtableBytes, Duration flushInterval, long logBytesMax, long reserveBytes, Duration stallTimeout) {
+        long memtableBytes,
+        Duration flushInterval,
+        long logBytesMax,
+        long reserveBytes,
+        Duration stallTimeout,
+        Duration scrubInterval) {
     static StorageSettings from(ConfigSources sources) {
         return new StorageSettings(
                 sources.bytes(Setting.STORAGE_MEMTABLE_BYTES, 1 << 20, 1 << 30),
                 sources.duration(Setting.STORAGE_FLUSH_INTERVAL, Duration.ofMillis(100), Duration.ofHours(1)),
                 sources.bytes(Setting.LOG_BYTES_MAX, 1 << 20, 1L << 36),
                 sources.bytes(Setting.STORAGE_RESERVE, 1, 1L << 40),
-                sources.duration(Setting.STORAGE_STALL_TIMEOUT, Duration.ofSeconds(1), Duration.ofMinutes(10)));
+                sources.duration(Setting.STORAGE_STALL_TIMEOUT, Duration.ofSeconds(1), Duration.ofMinutes(10)),
+                sources.duration(Setting.STORAGE_SCRUB_INTERVAL, Duration.ofSeconds(1), Duration.ofDays(365)));
     }
 }

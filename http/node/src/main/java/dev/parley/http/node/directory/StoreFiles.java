@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -23,6 +24,7 @@ public final class StoreFiles implements Checkpoints {
     private final Path scratch;
     private final LongSupplier nanos;
     private final CompletableFuture<TableStore> tables = new CompletableFuture<>();
+    private final AtomicBoolean scrubRequested = new AtomicBoolean();
     private volatile MaintenanceLock turns = MaintenanceLock.FREE;
 
     /** @param scratch directory on the disk of the tables */
@@ -66,6 +68,16 @@ public final class StoreFiles implements Checkpoints {
     @Override
     public MaintenanceLock turns() {
         return (duty, patience) -> turns.acquire(duty, patience);
+    }
+
+    @Override
+    public void requestScrub() {
+        scrubRequested.set(true);
+    }
+
+    /** Whether a scrub has been requested since the last call. */
+    public boolean takeScrubRequest() {
+        return scrubRequested.getAndSet(false);
     }
 
     @Override

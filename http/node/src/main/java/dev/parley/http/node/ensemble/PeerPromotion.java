@@ -52,7 +52,7 @@ public final class PeerPromotion {
             NodeIdentity.replace(marker, "");
         }
         if (Files.exists(marker)) {
-            Thread.ofVirtual().name("peer-promotion").start(() -> run(stop));
+            Thread.ofVirtual().name("peer-promotion").start(stop.retryingOnDamage(() -> run(stop)));
         }
     }
 

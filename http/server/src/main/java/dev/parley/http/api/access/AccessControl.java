@@ -23,6 +23,7 @@ import dev.parley.store.access.Need;
 import dev.parley.store.access.Permission;
 import dev.parley.store.command.Submission;
 import dev.parley.store.replica.Replica;
+import dev.parley.store.storage.DamagedTables;
 import dev.parley.store.view.Access.Mode;
 import java.util.List;
 import java.util.Optional;
@@ -122,7 +123,11 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
     /** Has this node know of a change before whoever asked for it hears of it. */
     <T> Consumer<T> beforeNext(Consumer<T> answered) {
         return answer -> {
-            rights.refresh();
+            try {
+                rights.refresh();
+            } catch (DamagedTables reported) {
+                // The command has been decided all the same. The rights are read again from the new tables.
+            }
             answered.accept(answer);
         };
     }
@@ -131,10 +136,21 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
         return issuers;
     }
 
-    /** Whether a request with these credentials must be authenticated on a thread of its own. */
-    public boolean mayBlockOn(Optional<String> authorization) {
-        return authorization
-                .filter(shown -> authenticator.isUnverifiedJwt(shown) || authenticator.isUnknownToken(shown))
+    /** Whether a request needs its own thread, because checking its credentials may wait for the disk, the cluster or an issuer. */
+    public boolean mayBlockOn(Optional<String> authorization, Supplier<Optional<ClientCertificate>> certificate) {
+        if (isOff()) {
+            return false;
+        }
+        if (authorization.isPresent()) {
+            return authenticator
+                    .cached(authorization.get())
+                    .filter(proof -> rights.remembersRightsOf(proof.user()))
+                    .isEmpty();
+        }
+        return certificate
+                .get()
+                .map(ClientCertificate::commonName)
+                .filter(user -> !rights.remembersCertificateOf(user) || !rights.remembersRightsOf(user))
                 .isPresent();
     }
 

@@ -8,6 +8,7 @@ import dev.parley.store.command.Submission.Fence;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.replica.Replica;
+import dev.parley.store.storage.DamagedTables;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Access.Mode;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -43,6 +45,7 @@ final class AgreedRights implements AutoCloseable {
             Access.State state,
             Map<String, Rights> rights,
             Map<String, String> passwordHashes,
+            Set<String> certificateUsers,
             ProofCache proofs,
             List<TrustedIssuer> issuers,
             AtomicReference<@Nullable Map<String, UserBinding.Workload>> workloads) {
@@ -51,6 +54,7 @@ final class AgreedRights implements AutoCloseable {
                     state,
                     new ConcurrentHashMap<>(),
                     new ConcurrentHashMap<>(),
+                    ConcurrentHashMap.newKeySet(),
                     new ProofCache(),
                     issuers,
                     new AtomicReference<>());
@@ -84,8 +88,15 @@ final class AgreedRights implements AutoCloseable {
     private void awaitChange(long since, Runnable checked) {
         if (!closed) {
             replica.awaitFirstChange(Keyspace.ACCESS, KeyRange.ALL, since, FOLLOWED_FOR, change -> {
-                long seen = refresh().orElse(since);
-                checked.run();
+                long seen;
+                try {
+                    seen = refresh().orElse(since);
+                    checked.run();
+                } catch (DamagedTables reported) {
+                    // Giving up here would freeze the rights, even after the tables have been replaced.
+                    AGAIN.execute(() -> awaitChange(since, checked));
+                    return;
+                }
                 if (change.found()) {
                     awaitChange(seen, checked);
                 } else {
@@ -209,11 +220,14 @@ final class AgreedRights implements AutoCloseable {
             return user.equals(Submission.OPERATOR) ? Rights.ALL : Rights.NONE;
         }
         Rights remembered = now.get().rights().get(user);
-        return remembered != null
-                ? remembered
-                : now.get().rights().computeIfAbsent(user, asked -> look((view, revision) ->
-                                Optional.of(Access.rights(view, asked, revision)))
-                        .orElse(Rights.NONE));
+        if (remembered != null) {
+            return remembered;
+        }
+        // With computeIfAbsent, a stalled read would hold a lock of the map.
+        Rights read = look((view, revision) -> Optional.of(Access.rights(view, user, revision)))
+                .orElse(Rights.NONE);
+        now.get().rights().put(user, read);
+        return read;
     }
 
     /** By bcrypt; empty for a user without a password, and for an unknown one. */
@@ -268,8 +282,27 @@ final class AgreedRights implements AutoCloseable {
 
     /** With a certificate, a person could keep the roles of the last sign-in after the issuer has withdrawn them. */
     boolean mayUseCertificate(String name) {
-        return look((view, revision) -> Access.user(view, name, revision))
+        Optional<Known> now = known();
+        if (remembersCertificateOf(name)) {
+            return true;
+        }
+        boolean may = look((view, revision) -> Access.user(view, name, revision))
                 .filter(user -> !(user.binding() instanceof UserBinding.Person))
+                .isPresent();
+        if (may) {
+            now.ifPresent(current -> current.certificateUsers().add(name));
+        }
+        return may;
+    }
+
+    boolean remembersCertificateOf(String user) {
+        return known.filter(now -> now.certificateUsers().contains(user)).isPresent();
+    }
+
+    /** Whether this user's permissions can be checked without reading the tables. */
+    boolean remembersRightsOf(String user) {
+        return known.filter(
+                        now -> now.state().mode() == Mode.OFF || now.rights().containsKey(user))
                 .isPresent();
     }
 

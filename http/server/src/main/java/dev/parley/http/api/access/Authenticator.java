@@ -94,7 +94,7 @@ final class Authenticator {
     }
 
     /** Whether {@link #check} would wait for the cluster, because this node has no token with this one's id. */
-    boolean isUnknownToken(String authorization) {
+    private boolean isUnknownToken(String authorization) {
         if (cached(authorization).isPresent() || !rights.are(Access.Mode.ENFORCE)) {
             return false;
         }
@@ -163,7 +163,8 @@ final class Authenticator {
         return proof.filter(this::isUnexpired);
     }
 
-    private Optional<Proof> cached(String authorization) {
+    /** What {@link #check} would return without reading the tables or waiting for anything else. */
+    Optional<Proof> cached(String authorization) {
         return rights.proofs().get(authorization).filter(this::isReusable);
     }
 

@@ -17,6 +17,7 @@ import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.log.LogTail;
 import dev.parley.store.replica.Replica;
+import dev.parley.store.storage.DamagedTables;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.CommandNeeds;
 import java.time.Duration;
@@ -32,6 +33,11 @@ public record CallersReplica(Replica replica, AccessControl access, Caller calle
     public void submit(Submission submission, Duration timeout, Consumer<Result> asking) {
         if (submission.command() instanceof LockCommand.Abandon) {
             cleanUp(submission, timeout, asking);
+        } else if (caller != Caller.ANYBODY
+                && !Thread.currentThread().isVirtual()
+                && CommandNeeds.tiesKeysToLeases(submission.command())) {
+            // The owner of a lease is read from the tables, and this thread may serve many connections.
+            Thread.ofVirtual().name("parley-lease-check").start(() -> submitAsCaller(submission, timeout, asking));
         } else {
             submitAsCaller(submission, timeout, asking);
         }
@@ -140,6 +146,8 @@ public record CallersReplica(Replica replica, AccessControl access, Caller calle
                 }
             }
             return Optional.empty();
+        } catch (DamagedTables reported) {
+            return Optional.of(new Result.NotApplied(Refusal.NOT_READY));
         }
     }
 
@@ -148,13 +156,24 @@ public record CallersReplica(Replica replica, AccessControl access, Caller calle
     public void read(boolean stale, long revisionMin, Duration timeout, Consumer<Reading> answered) {
 
         replica.read(stale, revisionMin, timeout, reading -> {
-            if (caller == Caller.ANYBODY || caller.isStillAllowed()) {
+            Optional<Refusal> refusal = refusalToRead();
+            if (refusal.isEmpty()) {
                 answered.accept(reading);
             } else {
                 reading.close();
-                answered.accept(new Reading.Unavailable(Refusal.NO_RIGHT));
+                answered.accept(new Reading.Unavailable(refusal.get()));
             }
         });
+    }
+
+    private Optional<Refusal> refusalToRead() {
+        try {
+            return caller == Caller.ANYBODY || caller.isStillAllowed()
+                    ? Optional.empty()
+                    : Optional.of(Refusal.NO_RIGHT);
+        } catch (DamagedTables reported) {
+            return Optional.of(Refusal.NOT_READY);
+        }
     }
 
     @Override

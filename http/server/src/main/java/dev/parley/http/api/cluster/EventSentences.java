@@ -49,6 +49,7 @@ final class EventSentences {
             config_emergency       {author} declared an emergency to change {paths}[ (“{comment}”)][: {reason}]
             config_rolled_back     {author} rolled {paths} back to revision {restores} despite a protection or freeze[ (“{comment}”)]
             digest_differs         Node {node} found that the nodes hold different data[: {what}]
+            file_damaged           Node {node} found a damaged file on its disk[: {what}]
             history_conflict       Node {node} found a conflict between two histories[: {what}]
             certificate_renewed    Node {node} loaded a new certificate, which expires at {expires}
             certificate_refused    Node {node} refused a new certificate[: {why}]

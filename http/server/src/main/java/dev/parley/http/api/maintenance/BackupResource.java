@@ -17,6 +17,7 @@ import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.backup.ArchiveWriter;
 import dev.parley.store.storage.StateStore.Position;
+import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.table.Checkpoint;
 import dev.parley.store.table.MaintenanceLock.Permit;
 import java.io.IOException;
@@ -125,7 +126,12 @@ public final class BackupResource implements Resource {
 
         @Override
         public void writeTo(OutputStream out) throws IOException {
-            ArchiveWriter.write(checkpoint, cluster, ambient.epochMillis().getAsLong(), out);
+            try {
+                ArchiveWriter.write(checkpoint, cluster, ambient.epochMillis().getAsLong(), out);
+            } catch (StoreFailure damaged) {
+                checkpoints.requestScrub();
+                throw damaged;
+            }
         }
 
         @Override

@@ -38,4 +38,7 @@ public interface Checkpoints {
      * @param store whose files were read; when others are in their place by now, nothing happens
      */
     default void giveUp(UUID store, String why) {}
+
+    /** Starts the background scrub ahead of its schedule, because a file seems to be damaged. */
+    default void requestScrub() {}
 }

@@ -154,8 +154,7 @@ public final class ScrubResource implements Resource {
         }
         if (!run.damaged().isEmpty()) {
             Damage first = run.damaged().getFirst();
-            checkpoints.giveUp(
-                    run.store().orElseThrow(), "a scrub found damage in " + first.file() + ": " + first.what());
+            checkpoints.giveUp(run.store().orElseThrow(), "a scrub found damage in " + first.describe());
         } else if (!digestMatches) {
             checkpoints.giveUp(view.store(), "a scrub found that the current data does not match its digest");
         }
