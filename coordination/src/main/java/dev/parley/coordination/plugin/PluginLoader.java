@@ -41,6 +41,7 @@ import org.slf4j.LoggerFactory;
 final class PluginLoader {
     private static final Logger LOG = LoggerFactory.getLogger(PluginLoader.class);
     private static final String SERVICES = "META-INF/services/";
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     private final Duration timeout;
     private final List<Kind> kinds = new ArrayList<>();
@@ -97,6 +98,7 @@ final class PluginLoader {
             for (ZipEntry entry : entries) {
                 String service = entry.getName().substring(SERVICES.length());
                 new String(zip.getInputStream(entry).readAllBytes(), StandardCharsets.UTF_8)
+                        .replace(BYTE_ORDER_MARK, "")
                         .lines()
                         .map(line -> line.replaceFirst("#.*", "").strip())
                         .filter(name -> !name.isEmpty())

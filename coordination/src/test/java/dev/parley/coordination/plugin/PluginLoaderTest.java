@@ -95,7 +95,7 @@ class PluginLoaderTest {
 
     /** Loads {@code bad.jar} before a working plug-in, and checks that only the former fails. */
     private void assertOnlyBadJarFails(String cause) throws IOException {
-        jar("good.jar", Map.of(FACTORY, "# The manual's example\r\nGreeter \r\n"), "Greeter");
+        jar("good.jar", Map.of(FACTORY, "\uFEFF# The manual's example\r\nGreeter \r\n"), "Greeter");
         Plugins plugins = Plugins.load(directory);
 
         assertEquals(
