@@ -32,7 +32,7 @@ final class ProcessReconciler {
     /** @param told whether the cluster waits to hear that it stopped */
     record Stop(Held held, boolean told) implements Errand {}
 
-    /** Stops an instance between two of its runs, because the leader wants it on another node. */
+    /** Stops an instance between two of its runs, because the leader wants it on another node or a user has updated it. */
     record Move(Held held) implements Errand {}
 
     /** Nothing of it runs, and it is not to run: its place is free. */
@@ -77,7 +77,7 @@ final class ProcessReconciler {
     /** Whether no user has stopped, restarted, migrated or removed the process. A token is the revision of its placement. */
     private static boolean isUnchangedSince(MapView view, Placement placement) {
         return Processes.find(view, placement.name())
-                .filter(process -> process.revision() < placement.token())
+                .filter(process -> process.steeredRevision() < placement.token())
                 .isPresent();
     }
 

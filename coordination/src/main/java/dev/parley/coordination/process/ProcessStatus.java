@@ -59,6 +59,13 @@ public record ProcessStatus(
         public boolean isOn(String node) {
             return state != State.ORPHANED && placement.node().equals(node);
         }
+
+        /** An instance whose starts time out may fail too slowly to ever reach its restart limit, so a pending restart counts too. */
+        boolean isFailing() {
+            return state == State.FAILED
+                    || placement.failures() > 0
+                    || (state == State.STARTING && placement.restarts() > 0);
+        }
     }
 
     public ProcessStatus {
@@ -103,8 +110,7 @@ public record ProcessStatus(
     /** Unlike the state, this warning lasts through the cluster's retries, until an instance has recovered. */
     public Optional<String> instanceWarning() {
         return instances.stream()
-                .filter(each -> process.run()
-                        && (each.state() == State.FAILED || each.placement().failures() > 0))
+                .filter(each -> process.run() && each.isFailing())
                 .findFirst()
                 .map(each -> "an instance failed: " + each.placement().lastFailure())
                 .or(() -> pendingReason)

@@ -63,21 +63,23 @@ final class ProcessReconcilerTest {
     }
 
     private void put() {
-        submit(new ProcessCommand.PutProcess(
-                "p",
-                new ProcessSpecification(
-                        "k",
-                        "{\"a\":1}",
-                        RestartPolicy.TRANSIENT,
-                        5,
-                        1_000,
-                        1,
-                        List.of(),
-                        true,
-                        2_000,
-                        3_000,
-                        List.of(),
-                        Map.of())));
+        submit(new ProcessCommand.PutProcess("p", specification(1)));
+    }
+
+    private static ProcessSpecification specification(int argument) {
+        return new ProcessSpecification(
+                "k",
+                "{\"a\":" + argument + "}",
+                RestartPolicy.TRANSIENT,
+                5,
+                1_000,
+                1,
+                List.of(),
+                true,
+                2_000,
+                3_000,
+                List.of(),
+                Map.of());
     }
 
     private void place() {
@@ -129,6 +131,35 @@ final class ProcessReconcilerTest {
         Held held = placed();
         assertEquals(List.of(new ProcessReconciler.Stop(held, true)), errands(List.of(held), true));
         assertEquals(List.of(new ProcessReconciler.Release(held)), errands(List.of(), true));
+    }
+
+    @Test
+    void updatesLetARunFinishUnlessTheUserAlsoAsksForARestart() {
+        node.useNewestFormat();
+        submit(new ProcessCommand.UpdateProcess("p", specification(2)));
+        Held held = placed();
+        submit(new ProcessCommand.UpdateProcess("p", specification(3)));
+        assertEquals(List.of(new ProcessReconciler.Move(held)), errands(List.of(held), true));
+
+        submit(new ProcessCommand.SteerProcess("p", Wish.RESTART, ""));
+        submit(new ProcessCommand.UpdateProcess("p", specification(4)));
+        assertEquals(List.of(new ProcessReconciler.Stop(held, true)), errands(List.of(held), true));
+    }
+
+    @Test
+    void anInstanceThatFailsBelowItsRestartLimitHasAWarningUntilItRuns() {
+        submit(new ReportInstance("p", "n1", placed().token(), new Report.Ended(1, "no response")));
+        assertEquals(Optional.of("an instance failed: no response"), warning());
+
+        submit(new ReportInstance("p", "n1", placed().token(), new Report.Running(1)));
+        assertEquals(Optional.empty(), warning());
+    }
+
+    private Optional<String> warning() {
+        try (StateView view = view()) {
+            return ProcessStatus.of(view, Processes.find(view, "p").orElseThrow())
+                    .warning();
+        }
     }
 
     @Test

@@ -79,6 +79,9 @@ public final class EntryCodec {
     /** The level at which a stage needs an instance that stayed, and each part of a target needs a canary. */
     public static final int LEVEL_OF_STAYS = 16;
 
+    /** The level at which an update of a job lets its current run finish. */
+    public static final int LEVEL_OF_GRACEFUL_UPDATES = 16;
+
     public static final int LOWEST_LEVEL = 1;
 
     private static final int LEVEL_OF_CORRELATION = 2;

@@ -2,6 +2,7 @@ package dev.parley.store.state;
 
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.command.Command.Precondition;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.LivenessCommand.Origin;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ProcessCommand;
@@ -75,7 +76,7 @@ final class ProcessHandler {
         SystemKeys.putNumber(run.map(), SystemKeys.PROCESS_COUNT, count + 1);
         long revision = run.nextRevision();
         List<Change> changes = new ArrayList<>();
-        Process process = new Process(put.name(), put.specification(), true, "", "", revision, revision);
+        Process process = new Process(put.name(), put.specification(), true, "", "", revision, revision, 0);
         write(run, submission, process, changes);
         run.own(AccessKind.PROCESS, put.name());
         run.commit(submission.author(), changes);
@@ -107,7 +108,10 @@ final class ProcessHandler {
         }
         List<Placement> outdated = restarts ? Processes.placements(run.map(), update.name()) : List.of();
         JobHandler.updated(run, found.get(), after);
-        apply(run, submission, found.get().withSpecification(after), outdated);
+        Process updated = run.formatLevel() >= EntryCodec.LEVEL_OF_GRACEFUL_UPDATES
+                ? found.get().updated(after)
+                : found.get().withSpecification(after);
+        apply(run, submission, updated, outdated);
         return new Outcome.ProcessStored(run.revision(), false);
     }
 

@@ -36,6 +36,8 @@ public final class Processes {
     /** What is longer is cut when it is applied, also inside a character: nodes cut it before they report it. */
     public static final int FAILURE_CHARS_MAX = 1_000;
 
+    private static final int RUN_FLAG = 1;
+
     private Processes() {}
 
     /**
@@ -45,6 +47,7 @@ public final class Processes {
      * @param target node it was moved to on purpose; empty when there is none
      * @param avoid node it was moved away from on purpose; empty when there is none
      * @param revision that changed this last
+     * @param revisionBeforeUpdates if the latest changes were updates of the specification, the revision before them; otherwise 0
      */
     public record Process(
             String name,
@@ -53,13 +56,23 @@ public final class Processes {
             String target,
             String avoid,
             long createRevision,
-            long revision) {
+            long revision,
+            @Tagged(tag = 1, level = 16) long revisionBeforeUpdates) {
         public Process steered(boolean toRun, String toTarget, String toAvoid) {
-            return new Process(name, specification, toRun, toTarget, toAvoid, createRevision, revision);
+            return new Process(name, specification, toRun, toTarget, toAvoid, createRevision, revision, 0);
         }
 
         public Process withSpecification(ProcessSpecification changed) {
-            return new Process(name, changed, run, target, avoid, createRevision, revision);
+            return new Process(name, changed, run, target, avoid, createRevision, revision, revisionBeforeUpdates);
+        }
+
+        public Process updated(ProcessSpecification changed) {
+            return new Process(name, changed, run, target, avoid, createRevision, revision, steeredRevision());
+        }
+
+        /** The revision at which a user last registered, stopped, restarted or migrated the process. */
+        public long steeredRevision() {
+            return revisionBeforeUpdates == 0 ? revision : revisionBeforeUpdates;
         }
     }
 
@@ -326,21 +339,25 @@ public final class Processes {
     public static Bytes encode(Process process) {
         BinaryWriter out = new BinaryWriter(512);
         process.specification().writeTo(out);
-        out.flag(process.run()).text(process.target()).text(process.avoid());
+        RecordTail.Flags.write(out, process.run() ? RUN_FLAG : 0, process);
+        out.text(process.target()).text(process.avoid());
         return RecordTail.write(out, process.specification()).toBytes();
     }
 
     private static Process decode(String name, Live live) {
         BinaryReader in = new BinaryReader(live.value());
+        ProcessSpecification specification = ProcessSpecification.read(in);
+        var flags = RecordTail.Flags.read(in, RUN_FLAG);
         var head = new Process(
                 name,
-                ProcessSpecification.read(in),
-                in.flag(),
+                specification,
+                flags.has(RUN_FLAG),
                 in.text(),
                 in.text(),
                 live.createRevision(),
-                live.modRevision());
-        return head.withSpecification(RecordTail.read(in, head.specification()));
+                live.modRevision(),
+                0);
+        return flags.withTail(head).withSpecification(RecordTail.read(in, specification));
     }
 
     public static Bytes encode(Placement placement) {

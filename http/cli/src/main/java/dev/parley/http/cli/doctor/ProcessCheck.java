@@ -41,15 +41,15 @@ final class ProcessCheck {
 
     private static Diagnosis diagnose(JsonNode process) {
         String name = Fields.cell(process.path("name"));
+        String state = process.path("state").asText();
         String remedy;
         if (process.has("reason")) {
             remedy = "start a node that can run the process, or change its specification with: parley process update "
                     + name;
-        } else if (process.has("unconfirmed_workers")) {
+        } else if (process.has("unconfirmed_workers") && !state.equals("starting") && !state.equals("failed")) {
             remedy = "check that the service has stopped the workers listed by: parley process get " + name;
         } else {
-            boolean isRunningJob =
-                    process.has("last_run") && process.path("state").asText().equals("running");
+            boolean isRunningJob = process.has("last_run") && state.equals("running");
             remedy = "read its output with: parley process logs " + name
                     + "\nfix the cause, then try again with: parley process " + (isRunningJob ? "run " : "restart ")
                     + name;

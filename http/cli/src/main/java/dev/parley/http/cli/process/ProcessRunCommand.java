@@ -19,7 +19,9 @@ import picocli.CommandLine.Parameters;
 final class ProcessRunCommand extends AskingCommand {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
-    @Option(names = "--wait", description = "Wait until the run has ended, and exit with 1 if it did not succeed.")
+    @Option(
+            names = "--wait",
+            description = "Wait until the run has ended, and exit with 1 if it failed or was skipped.")
     boolean waits;
 
     @Parameters(paramLabel = "<name>", description = "The name of the job.")
