@@ -39,7 +39,7 @@ final class OpenWatches {
     static final int BYTES_AT_ONCE = 64 << 10;
 
     /** The heap that a watch takes besides the copies of its keys. */
-    private static final int IDLE_WATCH_BYTES = 600;
+    private static final int IDLE_WATCH_BYTES = 800;
 
     /** After it a watch looks again, though nothing changed. */
     private static final Duration REST = Duration.ofMinutes(1);
