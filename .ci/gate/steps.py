@@ -115,6 +115,7 @@ def table(repetitions: bool) -> list[Step]:
 
         Step("patroni", WITH_ALL, "alone", "a", 25, f"{SHORT_LIVED} {PROGRAM} .ci/trials/clients/try login", needs=("program",)),
         Step("etcd-tests", WITH_ALL, "alone", "a", 90, f"{PROGRAM} .ci/trials/etcd-tests/try", needs=("program",)),
+        Step("leaks", WITH_ALL, "alone", "a", 45, f"{PROGRAM} .ci/trials/leaks/try", needs=("program",)),
         Step("release", WITH_ALL, "alone", "a", 30, ".ci/trials/release/try"),
     ]
     # fmt: on

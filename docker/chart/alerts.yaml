@@ -59,6 +59,10 @@ spec:
           expr: max by (namespace, job) (parley_jobs_failing) > 0
           for: 5m
           annotations: {summary: "The last run of a cron job failed. Run parley doctor."}
+        - alert: ParleyLimitNear
+          expr: max by (namespace, job, limit) (parley_limit_used / parley_limit_max) >= 0.8
+          for: 5m
+          annotations: {summary: "At least four fifths of the limit of {{ $labels.limit }} are in use. Run parley doctor."}
         - alert: ParleyPluginFailed
           expr: parley_plugins_failed > 0
           annotations: {summary: "{{ $labels.pod }} runs without a plug-in that it could not load. Run parley doctor."}

@@ -788,6 +788,11 @@ schemas:
     node: The node through which the message was published
     at: When the message was published
     data: The message, any JSON of up to 64 KiB
+  ChannelSize:
+    channel: The name of the channel
+    messages: The number of messages that this node keeps
+  ChannelList:
+    channels: The channels, in the order of their names
   ChannelPage:
     messages: The messages, in the order in which this node received them
   ChatMessageToSend:
@@ -882,6 +887,13 @@ schemas:
     revisions: The number of revisions in each interval
     log_bytes: The size of the untrimmed log at each interval, in bytes
     heap_bytes: The used heap at each interval, in bytes
+    limits: How much of each counted limit is in use now
+  LimitUsage:
+    limit: The name of the limit
+    scope: Whether the limit applies to the cluster or to each node
+    used: How much is in use
+    max: The maximum, without the reserve
+    remedy: How to make room
   Event:
     id: The id of the event
     scope: Whether the event belongs to the cluster or to one node

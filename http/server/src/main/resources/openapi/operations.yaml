@@ -275,6 +275,10 @@ groups and channels:
     {id: publishMessage, does: Publish a message, ask: /v1/channels/deploys/messages, body: Message, example: {data: {deployed: v7}}, 202: Published}
   GET /v1/channels/<id>/messages:
     {id: listMessages, does: List the messages of a channel, ask: /v1/channels/deploys/messages, query: [page], 200: ChannelPage}
+  GET /v1/channels:
+    {id: listChannels, does: List the channels, 200: ChannelList}
+  DELETE /v1/channels/<id>:
+    {id: deleteChannel, does: Delete a channel and its messages, ask: /v1/channels/deploys, query: [timeout], 204: none}
 
 chat:
   POST /v1/chat/rooms/<id>/messages:
@@ -282,13 +286,15 @@ chat:
   GET /v1/chat/rooms/<id>/messages:
     {id: listChatMessages, does: List the messages of a room, ask: /v1/chat/rooms/lobby/messages, query: [before, page], 200: ChatPage}
   GET /v1/chat/rooms:
-    {id: listChatRooms, does: List the rooms, 200: ChatRoomList}
+    {id: listChatRooms, does: List the rooms, query: [all], 200: ChatRoomList}
   GET /v1/chat/rooms/<id>/presence:
     {id: getChatPresence, does: List the users who are connected to a room, ask: /v1/chat/rooms/lobby/presence, 200: ChatPresence}
   GET /v1/chat/rooms/<id>/events:
     {id: followChat, does: Stream the messages of a room, ask: /v1/chat/rooms/lobby/events, query: [after]}
   GET /v1/chat/rooms/<id>/ws:
     {id: enterChat, does: Chat over a WebSocket, needs: "Sending a message needs `write chat` on the room.", ask: /v1/chat/rooms/lobby/ws, query: [user, after], 101: none}
+  DELETE /v1/chat/rooms/<id>:
+    {id: deleteChatRoom, does: Delete a room and its messages, ask: /v1/chat/rooms/lobby, query: [timeout], 204: none}
   GET /chat:
     {id: getChatPage, does: Serve the chat page, query: [room, user], 200: {text/html: text}}
 

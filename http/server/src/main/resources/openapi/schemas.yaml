@@ -27,7 +27,7 @@ lists:
 parameters:
   acks: [text, "How many nodes must have the message on disk: local, one-peer (default) or majority"]
   after: [text, "Continue after this point: the field next of the previous page, or a position"]
-  all: [boolean, "For members, include those that are down; for a delete, confirm that it covers all keys"]
+  all: [boolean, "For members, include those that are down; for chat rooms, include empty ones; for a delete, confirm that it covers all keys"]
   applied: [text, "How many members must have applied the change: none (default), majority or all"]
   as: [text, "The format of the response: flat (default), tree, yaml, properties or env; for an application also layers or explain"]
   base64: [boolean, "Encode all values in Base64"]
@@ -316,6 +316,8 @@ schemas:
   Recipients: {recipients: integer}
   Published: {id: text}
   ChannelMessage: {id: text, node: text, at: time, data: json}
+  ChannelSize: {channel: text, messages: integer}
+  ChannelList: {channels: [ChannelSize], (filtered): boolean}
   ChannelPage: {messages: [ChannelMessage], next: text or null}
   ChatMessageToSend: {(user): text, text: text}
   ChatPage: {room: text, messages: [ChatMessage], more: boolean, position: text}
@@ -332,7 +334,8 @@ schemas:
   DiskShortage: {directory: text, free_bytes: integer, reserve_bytes: integer}
   Member: {id: text, (incarnation): text, url: text, (version): text, state: text, (voter): boolean, (applied_revision): integer, labels: {"*": text}, (since): time, store: text, format_level: integer, durable_index: integer, (disk_io): DiskIo}
   DiskSpace: {free_bytes: integer, total_bytes: integer}
-  Load: {node: text, table_bytes: integer, (disk): DiskSpace, until: time, interval_seconds: integer, requests: [integer], latency_micros: [integer], revisions: [integer], log_bytes: [integer], heap_bytes: [integer]}
+  LimitUsage: {limit: text, scope: text, used: integer, max: integer, remedy: text}
+  Load: {node: text, table_bytes: integer, (disk): DiskSpace, until: time, interval_seconds: integer, requests: [integer], latency_micros: [integer], revisions: [integer], log_bytes: [integer], heap_bytes: [integer], (limits): [LimitUsage]}
   Event: {id: text, scope: text, category: text, name: text, node: text, at: time, stamp: integer, (revision): integer, correlation_id: text, data: json, text: text}
   Hook: {id: text, event: text, url: text, priority: integer, revision: integer, (prefix): text, (profiles): [text], (format): text, (console_url): text, (url_hidden): boolean, (warning): text, (user): text, (silent): text, (last_result): HookResult}
   HookTest: {delivered: boolean, node: text, (status): integer, (error): text, (body): text}

@@ -20,6 +20,7 @@ import dev.parley.store.rollout.RolloutPlan;
 import dev.parley.store.state.ConfigConditions;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.ApplicationSchemas;
+import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.ConfigProposal;
 import dev.parley.store.view.ConfigProposal.Verdict;
 import dev.parley.store.view.ConfigProposals;
@@ -182,12 +183,13 @@ public final class ConfigProposer {
         }
 
         /** Why the state machine would refuse the request in this state; empty if it would let the members vote. */
-        public Optional<Outcome> refusal(MapView view, long revision) {
+        public Optional<Outcome> refusal(MapView view, long revision, String author) {
             int voters = Members.all(view).size();
             if (voters > 0 && quorum.of(voters) > voters) { // a proposal would wait until this node has registered
                 return Optional.of(new Outcome.QuorumImpossible(quorum.of(voters), voters));
             }
-            return new ConfigConditions(changes, precondition, unchanged, plan.isPresent()).refusal(view, revision);
+            return new ConfigConditions(changes, precondition, unchanged, plan.isPresent())
+                    .refusal(view, revision, author, ClusterState.formatLevel(view));
         }
 
         private ConfigCommand.Propose proposal() {

@@ -6,7 +6,7 @@ import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.RecordHookResult;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.Bytes;
-import dev.parley.store.data.Limits;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Texts;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.StateStore.Position;
@@ -56,7 +56,7 @@ public final class HookDelivery implements AutoCloseable {
 
     private final Parts parts;
     private final Deliveries deliveries = new Deliveries();
-    private final BlockingQueue<Attempt> done = new ArrayBlockingQueue<>(2 * Limits.HOOKS_MAX);
+    private final BlockingQueue<Attempt> done = new ArrayBlockingQueue<>(2 * CountedLimit.HOOKS.ceiling());
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile boolean closed;
     private volatile Optional<Thread> runs = Optional.empty();

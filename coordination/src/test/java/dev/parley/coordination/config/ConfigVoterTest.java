@@ -85,7 +85,8 @@ final class ConfigVoterTest {
                 (peer, lane, receiver) -> {
                     throw new Transport.LinkFailure("there is nobody else");
                 });
-        Channels channels = Channels.open(alone, System::currentTimeMillis, Thread::startVirtualThread);
+        Channels channels = Channels.open(
+                alone, () -> true, System::nanoTime, System::currentTimeMillis, Thread::startVirtualThread);
         voters.add(channels);
         voters.add(ConfigVoter.start(
                 cluster.replica(node),

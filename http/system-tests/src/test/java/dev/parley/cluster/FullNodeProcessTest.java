@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.stream.Collectors.joining;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.fixture.ParleyProcess;
@@ -13,6 +14,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,6 +76,29 @@ class FullNodeProcessTest {
                 request("PUT /v1/kv/greeting", "a watch notices a closed connection when it has an event");
                 return opensWatch();
             });
+        }
+    }
+
+    @Test
+    void aNodeWithFewDescriptorsRefusesWatchesAndDoctorSaysWhy(@TempDir Path directory) throws Exception {
+        List<String> shell = new ArrayList<>(List.of("-c", "ulimit -n 512 && exec \"$@\"", "sh"));
+        shell.addAll(ParleyProcess.java());
+        shell.addAll(List.of("dev", "--port", Integer.toString(port)));
+        try (var node = ParleyProcess.startOther(directory, "sh", shell.toArray(String[]::new))) {
+            node.awaitLine(line -> line.startsWith("ready"));
+            while (opensWatch()) {
+                assertTrue(sockets.size() < 512 - 64, "the node keeps no reserve");
+            }
+            // Sockets that never send a request take descriptors too.
+            for (int i = 0; i < 110; i++) {
+                sockets.add(new Socket("127.0.0.1", port));
+            }
+            assertContains("201 Created", request("PUT /v1/kv/greeting", "hello"));
+            try (var doctor = ParleyProcess.start(directory, "doctor", "--endpoint", "http://127.0.0.1:" + port)) {
+                doctor.awaitLine(line -> line.contains("ulimit -Hn"));
+            }
+            String log = Files.readString(directory.resolve("data/dev/parley.log"));
+            assertFalse(log.contains("Too many open files"), log);
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.parley.store.backup;
 
-import dev.parley.store.data.Limits;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.MapView;
 import dev.parley.store.state.RestoreCleanup;
 import dev.parley.store.storage.DurableDirectories;
@@ -74,7 +74,7 @@ public record Restore(UUID store, UUID log, RevisionFloor floor, boolean isCopy)
                 floor.jumpFrom(state),
                 !Access.all(state, Access.Family.TOKEN, revision).isEmpty(),
                 Hooks.all(state, revision).stream().map(Hooks.Hook::id).toList(),
-                Processes.list(state, "", Limits.PROCESSES_MAX).stream()
+                Processes.list(state, "", CountedLimit.PROCESSES.ceiling()).stream()
                         .filter(Processes.Process::run)
                         .map(Processes.Process::name)
                         .toList());

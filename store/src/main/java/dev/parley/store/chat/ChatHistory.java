@@ -6,6 +6,7 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.MapView;
+import dev.parley.store.data.SystemKeys;
 import dev.parley.store.data.Version;
 import dev.parley.store.log.LogIndex;
 import dev.parley.store.storage.DamagedTables;
@@ -51,6 +52,7 @@ import org.slf4j.LoggerFactory;
 public final class ChatHistory implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ChatHistory.class);
     private static final Bytes ROOMS = Bytes.utf8("room/");
+    private static final String ERASURES = "erasure/";
     private static final Bytes CLOCK = Bytes.utf8("clock");
     private static final String DAMAGED = "DAMAGED";
 
@@ -109,6 +111,8 @@ public final class ChatHistory implements AutoCloseable {
         ChatSalvage.cells(damagedTables).forEach((name, content) -> {
             if (name.equals(CLOCK)) {
                 write(List.of(new ChatEntry.Clock(new BinaryReader(content).i64())));
+            } else if (name.utf8().startsWith(ERASURES)) {
+                write(List.of(new ChatEntry.Erased(Erasure.read(new BinaryReader(content)))));
             } else {
                 String room = roomOf(name);
                 RoomState.Held held = RoomState.decode(content, messages(room)).held();
@@ -213,7 +217,7 @@ public final class ChatHistory implements AutoCloseable {
     }
 
     private void restore(long index, ChatEntry entry) {
-        watchClock(entry);
+        note(entry);
         if (entry instanceof ChatEntry.Posted(ChatMessage message)) {
             changedRoom(message.room()).add(message);
         }
@@ -234,16 +238,39 @@ public final class ChatHistory implements AutoCloseable {
     /** Durable when it returns. They show in a room only when they are added to it. */
     public void write(List<ChatEntry> group) {
         journal.append(group);
-        group.forEach(this::watchClock);
+        group.forEach(this::note);
     }
 
-    private void watchClock(ChatEntry entry) {
-        clock = Math.max(
-                clock,
-                switch (entry) {
-                    case ChatEntry.Posted(ChatMessage message) -> message.id().stamp();
-                    case ChatEntry.Clock(long stamp) -> stamp;
-                });
+    private void note(ChatEntry entry) {
+        switch (entry) {
+            case ChatEntry.Posted(ChatMessage message) ->
+                clock = Math.max(clock, message.id().stamp());
+            case ChatEntry.Clock(long stamp) -> clock = Math.max(clock, stamp);
+            case ChatEntry.Erased(Erasure erasure) -> tables.map().putCell(cellOf(erasure), erasure.encode());
+        }
+    }
+
+    private static Bytes cellOf(Erasure erasure) {
+        return Bytes.utf8(ERASURES + SystemKeys.hash(erasure.encode()));
+    }
+
+    /** The erasures that were written and not forgotten. After a start, the owner must apply them to the rooms again. */
+    public List<Erasure> erasures() {
+        List<Erasure> erasures = new ArrayList<>();
+        tables.map()
+                .cells(Bytes.utf8(ERASURES), (name, content) -> erasures.add(Erasure.read(new BinaryReader(content))));
+        return erasures;
+    }
+
+    public void forget(Erasure erasure) {
+        tables.map().removeCell(cellOf(erasure));
+    }
+
+    /** Removes the record of a room whose messages have all been erased. */
+    public void removeRoom(String room) {
+        rooms.remove(room);
+        unwritten.remove(room);
+        tables.map().removeCell(Bytes.utf8("room/" + room));
     }
 
     /** Where the messages of a room are put; what is written there shows to readers from {@link #publish} on. */

@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * One message of a room. Never changes.
  *
- * @param sequence of its author in this room, from 1 on, without gaps
+ * @param sequence of its author in this room, ascending; only the deletion of a room causes a gap
  * @param atMillis wall clock of its node, for people
  */
 public record ChatMessage(String room, ChatId id, long sequence, String user, String text, long atMillis) {

@@ -3,6 +3,7 @@ package dev.parley.store.chat;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import java.util.Collections;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -11,7 +12,7 @@ import java.util.TreeMap;
  * histories; what one lacks is the difference, exactly. Not thread-safe.
  */
 public final class Coverage {
-    private static final int AUTHORS_MAX = 100_000;
+    static final int AUTHORS_MAX = 100_000;
 
     private final SortedMap<Author, NumberRanges> numbers = new TreeMap<>();
 
@@ -95,6 +96,16 @@ public final class Coverage {
             }
         }
         return coverage;
+    }
+
+    /** Returns whether any message was removed. */
+    boolean remove(Erasure erasure) {
+        boolean changed = false;
+        for (Map.Entry<Author, NumberRanges> entry : numbers.entrySet()) {
+            changed |= entry.getValue().removeUpTo(erasure.lastOf(entry.getKey()));
+        }
+        numbers.values().removeIf(ranges -> ranges.count() == 0);
+        return changed;
     }
 
     @Override

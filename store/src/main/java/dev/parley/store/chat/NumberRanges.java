@@ -50,6 +50,29 @@ public final class NumberRanges {
         lastByFirst.put(from, to);
     }
 
+    /** Returns whether any number was removed. */
+    boolean removeUpTo(long number) {
+        Map.Entry<Long, Long> cut = lastByFirst.floorEntry(number);
+        if (cut == null) {
+            return false;
+        }
+        lastByFirst.headMap(number, true).clear();
+        if (cut.getValue() > number) {
+            lastByFirst.put(number + 1, cut.getValue());
+        }
+        return true;
+    }
+
+    /** The lowest number, or 0 if there is none. */
+    public long first() {
+        return lastByFirst.isEmpty() ? 0 : lastByFirst.firstKey();
+    }
+
+    /** The highest number, or 0 if there is none. */
+    public long last() {
+        return lastByFirst.isEmpty() ? 0 : lastByFirst.lastEntry().getValue();
+    }
+
     public void addAll(NumberRanges other) {
         other.lastByFirst.forEach(this::add);
     }

@@ -103,6 +103,40 @@ public final class RoomState {
         }
     }
 
+    /**
+     * Removes messages without a trace, so the caller must keep them from being added again.
+     *
+     * @return whether the room knew any of them
+     */
+    public boolean erase(Erasure erasure) {
+        // Tries a copy: the coverage changes last, so that an erasure that fails on a damaged page can be repeated.
+        if (!coverage().remove(erasure)) {
+            return false;
+        }
+        List<ChatMessage> page = new ArrayList<>();
+        do {
+            ChatId after = page.isEmpty() ? floor : page.getLast().id();
+            page.clear();
+            messages.ascending(after, message -> page.add(message) && page.size() < RoomRetention.STEP_MAX);
+            page.stream()
+                    .filter(message -> message.sequence() <= erasure.lastOf(message.author()))
+                    .forEach(this::discard);
+        } while (page.size() == RoomRetention.STEP_MAX);
+        coverage.remove(erasure);
+        forgotten.remove(erasure);
+        if (isBlank()) {
+            floor = ChatId.LOWEST;
+            dropped = 0;
+            lastAtMillis = 0;
+        }
+        return true;
+    }
+
+    /** Whether the room neither holds nor remembers a message. */
+    public boolean isBlank() {
+        return coverage.numbers().isEmpty();
+    }
+
     private void discard(ChatMessage message) {
         messages.remove(message);
         forgotten.add(message);

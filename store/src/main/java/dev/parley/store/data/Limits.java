@@ -6,7 +6,7 @@ import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.Outcome;
 import java.time.Duration;
 
-/** Bounds that are part of the agreement: the same on all nodes, and changed only with the format level. */
+/** Bounds that are part of the agreement: the same on all nodes, and changed only with the format level. See also {@link CountedLimit}. */
 public final class Limits {
     public static final int VALUE_BYTES_MAX = 1_000_000;
 
@@ -64,8 +64,6 @@ public final class Limits {
     /** Of leases granted by the etcd API. */
     public static final Duration ETCD_LEASE_TTL_MAX = Duration.ofSeconds(9_000_000_000L);
 
-    public static final int LEASES_MAX = 1_000_000;
-
     /** As many as one command deletes, which the end of the lease is. */
     public static final int KEYS_PER_LEASE_MAX = KEYS_PER_COMMAND_MAX;
 
@@ -82,7 +80,6 @@ public final class Limits {
 
     public static final int OWNER_CHARS_MAX = 128;
     public static final int CANDIDATE_VALUE_BYTES_MAX = 4 << 10;
-    public static final int GUARDS_MAX = 1_000;
 
     public static final int CHANGES_PER_PROPOSAL_MAX = 10_000;
 
@@ -93,12 +90,9 @@ public final class Limits {
     public static final int PROPOSAL_PATH_BYTES_MAX = CHANGES_PER_SMALL_PROPOSAL_MAX * Key.SIZE_BYTES_MAX;
 
     public static final int UNCHANGED_PREFIXES_MAX = 1_000;
-    public static final int PROPOSALS_PENDING_MAX = 10_000;
 
     /** Proposals remembered; the oldest that is decided goes first. */
     public static final int PROPOSALS_KEPT_MAX = 1_000;
-
-    public static final int SCHEMAS_MAX = 1_000;
 
     /** Reports of clients about the configuration; the oldest goes first. */
     public static final int CONFIG_ACKS_MAX = 10_000;
@@ -116,9 +110,6 @@ public final class Limits {
     public static final Duration STAGE_MIN = Duration.ofSeconds(1);
     public static final Duration STAGE_MAX = Duration.ofDays(30);
 
-    /** Roll-outs under way. */
-    public static final int ROLLOUTS_RUNNING_MAX = 100;
-
     /** Roll-outs remembered; the oldest that ended goes first. */
     public static final int ROLLOUTS_KEPT_MAX = 200;
 
@@ -131,15 +122,11 @@ public final class Limits {
     /** Roll-outs of one path that were taken back since its stable value changed. */
     public static final int TAKEN_BACK_MAX = 32;
 
-    /** The limit applies to protections and to freezes separately. */
-    public static final int PROTECTIONS_MAX = 100;
-
     public static final int APPROVALS_REQUIRED_MAX = 5;
 
     /** A review can need more approvals than any one protection requires, because protections may name different roles. */
     public static final int APPROVALS_PER_REVIEW_MAX = 16;
 
-    public static final int REVIEWS_OPEN_MAX = 100;
     public static final int REVIEWS_OPEN_PER_AUTHOR_MAX = 20;
     public static final int REVIEWS_KEPT_MAX = 200;
 
@@ -155,7 +142,6 @@ public final class Limits {
     /** Content of an entry of a ledger: a value, a key, an author and metadata. */
     public static final int LEDGER_ENTRY_BYTES_MAX = VALUE_BYTES_MAX + Key.SIZE_BYTES_MAX + 2 * TEXT_BYTES_MAX + 64;
 
-    public static final int HOOKS_MAX = 100;
     public static final int HOOK_URL_CHARS_MAX = 2_048;
     public static final int HOOK_PRIORITY_MAX = 1_000;
     public static final int LABELS_MAX = 64;
@@ -165,7 +151,6 @@ public final class Limits {
     /** Open writers; one more ends the oldest. */
     public static final int WRITERS_MAX = 1_000;
 
-    public static final int PROCESSES_MAX = 10_000;
     public static final int ARGUMENTS_BYTES_MAX = 64 << 10;
     public static final int RESTARTS_MAX = 1_000;
     public static final long PROCESS_MILLIS_MAX = Duration.ofHours(1).toMillis();
@@ -192,17 +177,8 @@ public final class Limits {
     public static final int ENTRIES_KEPT_MIN = 100;
 
     public static final int PERMISSIONS_PER_ROLE_MAX = 1_000;
-    public static final int ROLES_MAX = 1_000;
-    public static final int USERS_MAX = 10_000;
-    public static final int TOKENS_MAX = 100_000;
 
-    /** A user with fewer tokens can draw on a reserve beyond {@link #TOKENS_MAX}. */
-    public static final int TOKENS_OF_LARGE_HOLDER = 1_000;
-
-    public static final int ISSUERS_MAX = 64;
     public static final int ISSUER_KEYS_BYTES_MAX = 32 << 10;
-
-    public static final int QUOTAS_MAX = 1_000;
 
     /** Keys that one command counts for a new quota; a large value counts as {@link #VALUE_BYTES_PER_KEY} says. */
     public static final int KEYS_COUNTED_MAX = 2_000;

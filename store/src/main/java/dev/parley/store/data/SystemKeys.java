@@ -88,7 +88,7 @@ import java.util.HexFormat;
  *   tokens-counted              those counts include all tokens; no content
  *   login/ id                   8 when a renewed login expires, see {@link dev.parley.store.view.Logins}
  *   lease-owner/ id             the user who made the lease
- *   owner/ kind name            the user who registered a process or made a hook
+ *   owner/ kind name            the user who registered a process, or made a hook, a schema, a guard or a quota
  *   quotas                      which there are, see {@link Quotas}
  *   quota/ prefix               how much there is below the prefix of one
  *   ledger/ name                what the next entry goes on from, see {@link Ledgers}

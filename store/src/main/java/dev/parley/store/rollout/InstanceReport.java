@@ -3,6 +3,7 @@ package dev.parley.store.rollout;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bounds;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.RecordTail;
 import dev.parley.store.data.Tagged;
@@ -47,7 +48,7 @@ public record InstanceReport(
         Bounds.text("reason", reason);
         Bounds.text("uses", uses);
         Bounds.text("parent", parent);
-        trials = Bounds.list("trials", trials, Limits.ROLLOUTS_RUNNING_MAX);
+        trials = Bounds.list("trials", trials, CountedLimit.ROLLOUTS.ceiling());
         Bounds.notNegative("revision", revision);
         layers = Bounds.list("layers", layers, Limits.LABELS_MAX);
     }
@@ -71,7 +72,7 @@ public record InstanceReport(
                 in.text(),
                 in.i64(),
                 in.text(),
-                in.list(Limits.ROLLOUTS_RUNNING_MAX, () -> new Trial(in.i64(), in.i64(), TrialStatus.read(in))),
+                in.list(CountedLimit.ROLLOUTS.ceiling(), () -> new Trial(in.i64(), in.i64(), TrialStatus.read(in))),
                 in.i64(),
                 in.flag(),
                 in.list(Limits.LABELS_MAX, in::text),

@@ -4,8 +4,10 @@ import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Rights;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.LivenessCommand;
+import dev.parley.store.command.Outcome;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.LeaseId;
@@ -23,6 +25,7 @@ import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Holdings;
 import dev.parley.store.view.Leases;
 import dev.parley.store.view.Leases.Lease;
+import dev.parley.store.view.LimitCheck;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -203,6 +206,29 @@ final class BatchContext {
     /** Forgets whose something was that is gone. */
     void disown(AccessKind kind, String name) {
         map.removeCell(SystemKeys.owner(kind.text(), name));
+    }
+
+    /** Why whoever asks for the command cannot create another item; empty if there is room. */
+    Optional<Outcome> limitRefusal(CountedLimit limit) {
+        return limitRefusal(limit, 1, user);
+    }
+
+    Optional<Outcome> limitRefusal(CountedLimit limit, long added, String creator) {
+        return new LimitCheck(unkept(), revision).refusal(limit, added, creator, formatLevel());
+    }
+
+    /** Counts a new item toward its creator's share of the limit. */
+    void addToShare(CountedLimit limit, Key item, String creator) {
+        if (!creator.isEmpty() && formatLevel() >= EntryCodec.LEVEL_OF_RESERVES) {
+            map.putCell(LimitCheck.creatorCell(limit, item), Bytes.utf8(creator));
+        }
+    }
+
+    void removeFromShare(CountedLimit limit, Key item) {
+        Bytes cell = LimitCheck.creatorCell(limit, item);
+        if (map.cell(cell).isPresent()) {
+            map.removeCell(cell);
+        }
     }
 
     /** The revisions made so far, in order. */

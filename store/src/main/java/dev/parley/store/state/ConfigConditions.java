@@ -34,13 +34,13 @@ public record ConfigConditions(
     }
 
     /** Why the changes could not be committed after {@code revision}, which is the newest; empty if they could. */
-    public Optional<Outcome> refusal(MapView view, long revision) {
+    public Optional<Outcome> refusal(MapView view, long revision, String author, int formatLevel) {
         ConfigPaths paths = new ConfigPaths(view, revision, changes);
         // The stale revision comes first: a conflict that another change has caused calls for a new comparison, too.
         return unchanged
                 .flatMap(condition -> UnchangedCheck.refusal(view, revision, condition))
                 .or(paths::rolloutInTheWay)
-                .or(() -> staged ? paths.rolloutLimit() : Optional.empty())
+                .or(() -> staged ? paths.rolloutLimit(author, formatLevel) : Optional.empty())
                 .or(() -> pathConflict(paths))
                 .or(() -> preconditionRefusal(view, revision));
     }

@@ -11,6 +11,7 @@ import dev.parley.store.command.Submission;
 import dev.parley.store.command.UnchangedSince;
 import dev.parley.store.config.ProtectionCheck;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Limits;
@@ -150,7 +151,7 @@ final class ConfigHandler {
         Optional<Census> census = CanaryHandler.censusOf(run, submission, clearance);
         Optional<Outcome> refusal = refusal(run, proposal, census)
                 .or(() -> CanaryHandler.acceptanceRefusal(run, submission, proposal))
-                .or(() -> roomRefusal(run))
+                .or(() -> run.limitRefusal(CountedLimit.PENDING_PROPOSALS))
                 .or(() -> outdatedCheck(run, proposal, checkedRevision));
         if (refusal.isPresent()) {
             return refusal.get();
@@ -167,12 +168,6 @@ final class ConfigHandler {
 
     private static Change changeOf(ConfigProposal proposal) {
         return new Change(Keyspace.PROPOSAL, ConfigProposal.keyOf(proposal.id()));
-    }
-
-    private static Optional<Outcome> roomRefusal(BatchContext run) {
-        return ConfigProposals.pending(run.map()).size() < Limits.PROPOSALS_PENDING_MAX
-                ? Optional.empty()
-                : Optional.of(new Outcome.LimitReached("pending-proposals", Limits.PROPOSALS_PENDING_MAX));
     }
 
     /** The oldest that is not pending goes, once enough are remembered. */
@@ -338,6 +333,7 @@ final class ConfigHandler {
 
     private static Optional<Outcome> refusal(BatchContext run, ConfigProposal proposal, Optional<Census> census) {
         return ProtectionCheck.refusal(run.map(), run.revision(), proposal, census)
-                .or(() -> ConfigConditions.of(proposal).refusal(run.map(), run.revision()));
+                .or(() -> ConfigConditions.of(proposal)
+                        .refusal(run.map(), run.revision(), proposal.author(), run.formatLevel()));
     }
 }

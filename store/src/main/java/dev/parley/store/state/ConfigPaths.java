@@ -3,12 +3,14 @@ package dev.parley.store.state;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.MapView;
 import dev.parley.store.rollout.PathTrail;
+import dev.parley.store.view.LimitCheck;
 import dev.parley.store.view.Rollouts;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,9 +111,11 @@ final class ConfigPaths {
     }
 
     /** Why no further roll-out may begin. */
-    Optional<Outcome> rolloutLimit() {
-        if (Rollouts.underWay(view).size() >= Limits.ROLLOUTS_RUNNING_MAX) {
-            return Optional.of(new Outcome.LimitReached("rollouts", Limits.ROLLOUTS_RUNNING_MAX));
+    Optional<Outcome> rolloutLimit(String author, int formatLevel) {
+        Optional<Outcome> tooMany =
+                new LimitCheck(view, revision).refusal(CountedLimit.ROLLOUTS, 1, author, formatLevel);
+        if (tooMany.isPresent()) {
+            return tooMany;
         }
         boolean full = changed.keySet().stream()
                 .map(path -> Rollouts.trail(view, path, revision))

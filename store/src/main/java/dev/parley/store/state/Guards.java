@@ -8,10 +8,10 @@ import dev.parley.store.command.LockCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.Submission.Fence;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
-import dev.parley.store.data.Limits;
 import dev.parley.store.data.LockName;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.RevisionRecord.Change;
@@ -41,7 +41,7 @@ public final class Guards {
         return scan(view, KeyRange.prefix(Bytes.utf8(lock + "/")), revision);
     }
 
-    /** All of them; at most {@link Limits#GUARDS_MAX}. */
+    /** All of them; at most {@link CountedLimit#GUARDS}. */
     static List<Guard> all(MapView view, long revision) {
         return SystemKeys.number(view, SystemKeys.GUARD_COUNT, 0) == 0 ? List.of() : scan(view, KeyRange.ALL, revision);
     }
@@ -102,8 +102,12 @@ public final class Guards {
         Key key = keyOf(put.lock(), put.id());
         boolean isNew = run.map().liveAt(Keyspace.GUARD, key, run.revision()).isEmpty();
         long count = SystemKeys.number(run.map(), SystemKeys.GUARD_COUNT, 0);
-        if (isNew && count >= Limits.GUARDS_MAX) {
-            return new Outcome.LimitReached("guards", Limits.GUARDS_MAX);
+        Optional<Outcome> full = isNew ? run.limitRefusal(CountedLimit.GUARDS) : Optional.empty();
+        if (full.isPresent()) {
+            return full.get();
+        }
+        if (isNew) {
+            run.addToShare(CountedLimit.GUARDS, key, author);
         }
         run.put(Keyspace.GUARD, key, "", put.prefix());
         SystemKeys.putNumber(run.map(), SystemKeys.GUARD_COUNT, count + (isNew ? 1 : 0));
@@ -117,6 +121,7 @@ public final class Guards {
         if (run.map().liveAt(Keyspace.GUARD, key, run.revision()).isEmpty()) {
             return new Outcome.GuardUnknown(delete.lock(), delete.id());
         }
+        run.removeFromShare(CountedLimit.GUARDS, key);
         run.map().put(Keyspace.GUARD, key, new Version.Tombstone(run.nextRevision()));
         SystemKeys.putNumber(
                 run.map(), SystemKeys.GUARD_COUNT, SystemKeys.number(run.map(), SystemKeys.GUARD_COUNT, 0) - 1);

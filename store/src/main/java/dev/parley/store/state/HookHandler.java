@@ -6,9 +6,9 @@ import dev.parley.store.command.HookCommand;
 import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.RecordHookResult;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
-import dev.parley.store.data.Limits;
 import dev.parley.store.data.RevisionRecord.Change;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.data.Version;
@@ -34,8 +34,9 @@ final class HookHandler {
         long former = revision(run, put.id());
         boolean isNew = former == 0;
         long count = Hooks.count(run.map());
-        if (isNew && count >= Limits.HOOKS_MAX) {
-            return new Outcome.LimitReached("hooks", Limits.HOOKS_MAX);
+        Optional<Outcome> full = isNew ? run.limitRefusal(CountedLimit.HOOKS) : Optional.empty();
+        if (full.isPresent()) {
+            return full.get();
         }
         Key key = Key.of(put.id());
         Optional<Outcome> changed = KeyHandler.preconditionRefusal(key, former, precondition);

@@ -7,9 +7,9 @@ import dev.parley.store.command.LeaderCommand.CheckpointLeases;
 import dev.parley.store.command.LeaderCommand.CheckpointLeases.Remaining;
 import dev.parley.store.command.LeaseCommand;
 import dev.parley.store.command.Outcome;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.LeaseId;
-import dev.parley.store.data.Limits;
 import dev.parley.store.view.Leases;
 import dev.parley.store.view.Leases.Lease;
 import java.util.Optional;
@@ -34,9 +34,7 @@ final class LeaseHandler {
     }
 
     private static Optional<Outcome> grantRefusal(BatchContext run) {
-        return Leases.count(run.map()) < Limits.LEASES_MAX
-                ? Optional.empty()
-                : Optional.of(new Outcome.LimitReached("leases", Limits.LEASES_MAX));
+        return run.limitRefusal(CountedLimit.LEASES);
     }
 
     static Outcome grant(BatchContext run, String author, LeaseCommand.GrantLease grant) {

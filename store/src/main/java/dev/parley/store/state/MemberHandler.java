@@ -8,7 +8,7 @@ import dev.parley.store.command.MemberCommand.RegisterMember;
 import dev.parley.store.command.MemberCommand.RemoveMember;
 import dev.parley.store.command.MemberCommand.ReportDurable;
 import dev.parley.store.command.Outcome;
-import dev.parley.store.data.Limits;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Leadership;
 import dev.parley.store.view.LogWriters;
@@ -40,8 +40,9 @@ final class MemberHandler {
                     "the log is at format level " + agreedLevel + ", the node reads " + register.formatLevel());
         }
         Optional<Member> former = Members.find(run.map(), register.node());
-        if (former.isEmpty() && Members.all(run.map()).size() >= Limits.MEMBERS_MAX) {
-            return new Outcome.LimitReached("members", Limits.MEMBERS_MAX);
+        Optional<Outcome> full = former.isEmpty() ? run.limitRefusal(CountedLimit.MEMBERS) : Optional.empty();
+        if (full.isPresent()) {
+            return full.get();
         }
         long durable = former.filter(member -> member.store().equals(register.store()))
                 .map(Member::durable)

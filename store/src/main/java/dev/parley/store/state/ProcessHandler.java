@@ -10,6 +10,7 @@ import dev.parley.store.command.ProcessCommand.SteerProcess.Wish;
 import dev.parley.store.command.ProcessSpecification;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Limits;
@@ -70,8 +71,9 @@ final class ProcessHandler {
             return new Outcome.ProcessStored(former.get().revision(), false);
         }
         long count = SystemKeys.number(run.map(), SystemKeys.PROCESS_COUNT, 0);
-        if (count >= Limits.PROCESSES_MAX) {
-            return new Outcome.LimitReached("processes", Limits.PROCESSES_MAX);
+        Optional<Outcome> full = run.limitRefusal(CountedLimit.PROCESSES);
+        if (full.isPresent()) {
+            return full.get();
         }
         SystemKeys.putNumber(run.map(), SystemKeys.PROCESS_COUNT, count + 1);
         long revision = run.nextRevision();

@@ -8,9 +8,9 @@ import dev.parley.store.command.ProtectionCommand;
 import dev.parley.store.command.ProtectionPolicy;
 import dev.parley.store.command.Submission;
 import dev.parley.store.config.ProtectionCheck;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
-import dev.parley.store.data.Limits;
 import dev.parley.store.data.RevisionRecord.Change;
 import dev.parley.store.data.Version;
 import dev.parley.store.view.Access;
@@ -72,8 +72,9 @@ final class ProtectionHandler {
     }
 
     private Outcome protect(ProtectionPolicy policy) {
-        if (exceedsLimit(Protections.all(run.map(), run.revision()))) {
-            return new Outcome.LimitReached("protections", Limits.PROTECTIONS_MAX);
+        Optional<Outcome> full = limitRefusal(CountedLimit.PROTECTIONS, Protections.all(run.map(), run.revision()));
+        if (full.isPresent()) {
+            return full.get();
         }
         store(scope -> new Protections.Protection(scope, policy, author, run.atMillis()));
         announce("config_protected", "");
@@ -87,8 +88,9 @@ final class ProtectionHandler {
     }
 
     private Outcome freeze(String comment) {
-        if (exceedsLimit(Protections.freezes(run.map(), run.revision()))) {
-            return new Outcome.LimitReached("freezes", Limits.PROTECTIONS_MAX);
+        Optional<Outcome> full = limitRefusal(CountedLimit.FREEZES, Protections.freezes(run.map(), run.revision()));
+        if (full.isPresent()) {
+            return full.get();
         }
         store(scope -> new Protections.Freeze(scope, comment, author, run.atMillis()));
         announce("config_frozen", comment);
@@ -99,9 +101,9 @@ final class ProtectionHandler {
         return ACKNOWLEDGED;
     }
 
-    private boolean exceedsLimit(List<? extends Restriction> existing) {
+    private Optional<Outcome> limitRefusal(CountedLimit limit, List<? extends Restriction> existing) {
         Stream<ProtectedScope> all = Stream.concat(existing.stream().map(Restriction::scope), scopes.stream());
-        return all.distinct().count() > Limits.PROTECTIONS_MAX;
+        return run.limitRefusal(limit, all.distinct().count() - existing.size(), author);
     }
 
     private void store(Function<ProtectedScope, Restriction> restrictionOf) {

@@ -4,6 +4,7 @@ import dev.parley.store.command.Command.Precondition;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.QuotaCommand;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
@@ -44,12 +45,14 @@ final class QuotaHandler {
 
     private static Outcome put(BatchContext run, String author, Key key, QuotaCommand.PutQuota put, boolean isNew) {
         List<Progress> all = Quotas.progress(run.map());
-        if (isNew && all.size() >= Limits.QUOTAS_MAX) {
-            return new Outcome.LimitReached("quotas", Limits.QUOTAS_MAX);
+        Optional<Outcome> full = isNew ? run.limitRefusal(CountedLimit.QUOTAS) : Optional.empty();
+        if (full.isPresent()) {
+            return full.get();
         }
         run.put(Keyspace.QUOTA, key, "", Quotas.encode(put));
         run.commit(author, List.of(new Change(Keyspace.QUOTA, key)));
         if (isNew) {
+            run.addToShare(CountedLimit.QUOTAS, key, author);
             List<Progress> more = new ArrayList<>(all);
             more.add(new Progress(put.prefix(), Optional.of(put.prefix())));
             more.sort(Comparator.comparing(Progress::prefix));
@@ -64,6 +67,7 @@ final class QuotaHandler {
         others.removeIf(one -> one.prefix().equals(prefix));
         Quotas.putProgress(run.map(), others);
         run.map().removeCell(SystemKeys.quota(prefix));
+        run.removeFromShare(CountedLimit.QUOTAS, key);
         run.map().put(Keyspace.QUOTA, key, new Version.Tombstone(run.nextRevision()));
         run.commit(author, List.of(new Change(Keyspace.QUOTA, key)));
         return new Outcome.Acknowledged();

@@ -2,10 +2,10 @@ package dev.parley.store.state;
 
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
-import dev.parley.store.data.Limits;
 import dev.parley.store.data.RevisionRecord.Change;
 import dev.parley.store.data.StateMap;
 import dev.parley.store.data.SystemKeys;
@@ -111,7 +111,7 @@ public final class RestoreCleanup {
     }
 
     private static void stopProcesses(StateMap map, long before, long revision, List<Change> changes) {
-        for (Processes.Process process : Processes.list(map, "", Limits.PROCESSES_MAX)) {
+        for (Processes.Process process : Processes.list(map, "", CountedLimit.PROCESSES.ceiling())) {
             if (process.run()) {
                 var change = new Change(Keyspace.PROCESS, Processes.keyOf(process.name()));
                 Version.Live former =

@@ -69,15 +69,16 @@ final class ReviewHandler {
             return new Outcome.NotEnforced();
         }
         return change.entries()
-                .flatMap(entries -> entriesRefusal(run, entries, census))
-                .or(() -> SchemaHandler.refusal(run, change.schemas()))
+                .flatMap(entries -> entriesRefusal(run, author, entries, census))
+                .or(() -> SchemaHandler.refusal(run, author, change.schemas()))
                 .or(() -> SchemaHandler.rolloutInTheWay(run, change.schemas()))
                 .or(() -> Reviews.fullLimit(run.map(), run.revision(), author)
                         .flatMap(limit -> makeRoom(run, limit, outdatedReview)))
                 .orElseGet(() -> open(run, author, change.withComment(run.commentOr(change.comment())), census));
     }
 
-    private static Optional<Outcome> entriesRefusal(BatchContext run, ProposeChecked change, Optional<Census> census) {
+    private static Optional<Outcome> entriesRefusal(
+            BatchContext run, String author, ProposeChecked change, Optional<Census> census) {
         Propose proposal = change.proposal();
         int voters = Members.all(run.map()).size();
         if (proposal.quorum().of(voters) > voters) {
@@ -91,7 +92,7 @@ final class ReviewHandler {
         return ProtectionCheck.ofPaths(run.map(), run.revision(), proposal.paths())
                 .with(census)
                 .planRefusal(change.plan())
-                .or(() -> conditions.refusal(run.map(), run.revision()));
+                .or(() -> conditions.refusal(run.map(), run.revision(), author, run.formatLevel()));
     }
 
     /** At a limit of open reviews, closes the oldest outdated one. Returns a refusal if none is outdated. */
@@ -144,7 +145,7 @@ final class ReviewHandler {
         }
         ReviewedChange change = check.change();
         if (check.missingApprovals(approvers) == 0) {
-            return SchemaHandler.refusal(run, change.schemas())
+            return SchemaHandler.refusal(run, review.author(), change.schemas())
                     .or(() -> SchemaHandler.rolloutInTheWay(run, change.schemas()))
                     .orElseGet(() -> submit(run, submission, check, approve, approvers));
         }
@@ -216,6 +217,7 @@ final class ReviewHandler {
         List<Change> written = new ArrayList<>(close(run, applied));
         written.addAll(SchemaHandler.write(
                 run,
+                review.author(),
                 change.schemas().stream()
                         .filter(schema ->
                                 schema.json().isPresent() || change.plan().isEmpty())
@@ -233,7 +235,7 @@ final class ReviewHandler {
                     return stored > 0 && stored < rollout.id();
                 })
                 .toList();
-        return SchemaHandler.write(run, deletions);
+        return SchemaHandler.write(run, rollout.author(), deletions);
     }
 
     /** A review can be kept for longer than its roll-out, and must still say how that ended. */

@@ -6,14 +6,13 @@ import dev.parley.store.command.ConfigCommand.PutSchema;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.SchemaEdit;
 import dev.parley.store.config.NewerValues;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
-import dev.parley.store.data.Limits;
 import dev.parley.store.data.RevisionRecord.Change;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.data.Version;
-import dev.parley.store.view.ConfigSchemas;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,14 +32,15 @@ final class SchemaHandler {
         }
         long former = revision(run, put.prefix());
         boolean isNew = former == 0;
-        if (isNew && ConfigSchemas.all(run.map(), run.revision()).size() >= Limits.SCHEMAS_MAX) {
-            return new Outcome.LimitReached("schemas", Limits.SCHEMAS_MAX);
+        Optional<Outcome> full = isNew ? run.limitRefusal(CountedLimit.SCHEMAS) : Optional.empty();
+        if (full.isPresent()) {
+            return full.get();
         }
         Optional<Outcome> changed = KeyHandler.preconditionRefusal(put.prefix(), former, precondition);
         if (changed.isPresent()) {
             return changed.get();
         }
-        run.commit(author, write(run, List.of(new SchemaEdit(put.prefix(), Optional.of(put.json()), false))));
+        run.commit(author, write(run, author, List.of(new SchemaEdit(put.prefix(), Optional.of(put.json()), false))));
         return new Outcome.SchemaStored(run.revision(), isNew);
     }
 
@@ -72,12 +72,12 @@ final class SchemaHandler {
         if (former == 0) {
             return new Outcome.SchemaUnknown(delete.prefix());
         }
-        run.commit(author, write(run, List.of(new SchemaEdit(delete.prefix(), Optional.empty(), false))));
+        run.commit(author, write(run, author, List.of(new SchemaEdit(delete.prefix(), Optional.empty(), false))));
         return new Outcome.Acknowledged();
     }
 
     /** Why the schemas of a review cannot be changed now, apart from the values that they must accept. */
-    static Optional<Outcome> refusal(BatchContext run, List<SchemaEdit> edits) {
+    static Optional<Outcome> refusal(BatchContext run, String author, List<SchemaEdit> edits) {
         long added = 0;
         for (SchemaEdit edit : edits) {
             boolean exists = revision(run, edit.prefix()) > 0;
@@ -86,9 +86,7 @@ final class SchemaHandler {
             }
             added += exists ? 0 : 1;
         }
-        return added > 0 && ConfigSchemas.all(run.map(), run.revision()).size() + added > Limits.SCHEMAS_MAX
-                ? Optional.of(new Outcome.LimitReached("schemas", Limits.SCHEMAS_MAX))
-                : Optional.empty();
+        return run.limitRefusal(CountedLimit.SCHEMAS, added, author);
     }
 
     /** The values of a running roll-out were checked against the schemas at its start. */
@@ -105,8 +103,13 @@ final class SchemaHandler {
     }
 
     /** Changes schemas as of the next revision. Returns what this adds to that revision. */
-    static List<Change> write(BatchContext run, List<SchemaEdit> edits) {
+    static List<Change> write(BatchContext run, String author, List<SchemaEdit> edits) {
         for (SchemaEdit edit : edits) {
+            if (edit.json().isEmpty()) {
+                run.removeFromShare(CountedLimit.SCHEMAS, edit.prefix());
+            } else if (revision(run, edit.prefix()) == 0) {
+                run.addToShare(CountedLimit.SCHEMAS, edit.prefix(), author);
+            }
             edit.json()
                     .ifPresentOrElse(
                             json -> run.put(Keyspace.CONFIG_SCHEMA, edit.prefix(), "application/json", json),

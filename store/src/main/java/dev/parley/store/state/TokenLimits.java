@@ -5,7 +5,8 @@ import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.Bytes;
-import dev.parley.store.data.Limits;
+import dev.parley.store.data.Claimant;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Access.Family;
@@ -17,28 +18,26 @@ import java.util.TreeMap;
 /**
  * Decides whether a user gets another token. The cluster's number of tokens is bounded, but the bound depends on who asks, so that nobody
  * can lock the others out: it is lowest for a user who has many tokens, lower for people than for other users, and highest for a request
- * with the cluster secret. The reserves lie above {@link Limits#TOKENS_MAX}, so they also exist in a cluster that was full before level 14.
+ * with the cluster secret. The reserves lie above {@link CountedLimit#TOKENS}, so they also exist in a cluster that was full before level 14.
  */
 final class TokenLimits {
-    private static final int STEP = Limits.TOKENS_MAX / 10;
+    private static final int WITHHELD_FROM_PEOPLE = CountedLimit.TOKENS.max() / 10;
 
     private TokenLimits() {}
 
     static Optional<Outcome> refusal(BatchContext run, Submission submission, String user, UserBinding binding) {
         boolean isPerson = binding instanceof UserBinding.Person;
-        long max = Limits.TOKENS_MAX - (isPerson ? STEP : 0);
+        long max = CountedLimit.TOKENS.max();
         if (startCounting(run)) {
             // A node submits a sign-in as the operator, but on behalf of the person.
-            if (!isPerson && submission.user().equals(Submission.OPERATOR)) {
-                max += 3 * STEP;
-            } else if (Holdings.TOKENS.of(run.map(), user) < Limits.TOKENS_OF_LARGE_HOLDER) {
-                max += 2 * STEP;
-            }
+            var claimant = new Claimant(user, !isPerson && submission.user().equals(Submission.OPERATOR));
+            max = CountedLimit.TOKENS.maxFor(claimant, Holdings.TOKENS.of(run.map(), user));
         } else if (!isPerson) {
             return Optional.empty(); // AccessChanges applies the single limit of the former levels
         }
+        max -= isPerson ? WITHHELD_FROM_PEOPLE : 0;
         return new AccessChanges(run).count(Family.TOKEN) >= max
-                ? Optional.of(new Outcome.LimitReached("tokens", max))
+                ? Optional.of(new Outcome.LimitReached(CountedLimit.TOKENS.text(), max))
                 : Optional.empty();
     }
 

@@ -11,6 +11,7 @@ import dev.parley.store.command.Submission;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
@@ -98,10 +99,10 @@ public final class Access {
 
     /** The kinds of entries, each with its own names. */
     public enum Family {
-        USER("user", Limits.USERS_MAX, Access::user),
-        ROLE("role", Limits.ROLES_MAX, Access::role),
-        TOKEN("token", Limits.TOKENS_MAX, Access::token),
-        ISSUER("issuer", Limits.ISSUERS_MAX, Access::issuer);
+        USER("user", CountedLimit.USERS.max(), Access::user),
+        ROLE("role", CountedLimit.ROLES.max(), Access::role),
+        TOKEN("token", CountedLimit.TOKENS.max(), Access::token),
+        ISSUER("issuer", CountedLimit.ISSUERS.max(), Access::issuer);
 
         private final String text;
         private final int countMax;

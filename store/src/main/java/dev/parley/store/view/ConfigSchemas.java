@@ -1,10 +1,10 @@
 package dev.parley.store.view;
 
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
-import dev.parley.store.data.Limits;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.SystemKeys;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ public final class ConfigSchemas {
         return SystemKeys.number(view, SystemKeys.SCHEMA_REVISION, 0);
     }
 
-    /** All of them, in the order of their prefixes; at most {@link Limits#SCHEMAS_MAX}. */
+    /** All of them, in the order of their prefixes; at most {@link CountedLimit#SCHEMAS}. */
     public static List<Schema> all(MapView view, long revision) {
         if (revision(view) == 0) {
             return List.of();

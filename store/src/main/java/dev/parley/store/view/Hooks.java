@@ -9,10 +9,10 @@ import dev.parley.store.command.HookScope;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
-import dev.parley.store.data.Limits;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.data.Version;
@@ -92,7 +92,7 @@ public final class Hooks {
                 .map(in -> new LastResult(in.i64(), in.text(), in.text(), in.text()));
     }
 
-    /** All of them, in the order of their ids; at most {@link Limits#HOOKS_MAX}. */
+    /** All of them, in the order of their ids; at most {@link CountedLimit#HOOKS}. */
     public static List<Hook> all(MapView view, long revision) {
         if (count(view) == 0) {
             return List.of();

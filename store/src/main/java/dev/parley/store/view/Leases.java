@@ -3,6 +3,7 @@ package dev.parley.store.view;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.LeaseId;
@@ -80,7 +81,7 @@ public final class Leases {
         return SystemKeys.number(view, SystemKeys.LEASE_COUNT, 0);
     }
 
-    /** Visits all leases, oldest first, until the visitor says false. There may be {@link Limits#LEASES_MAX}. */
+    /** Visits all leases, oldest first, until the visitor says false. There may be {@link CountedLimit#LEASES}. */
     public static void visit(MapView view, Predicate<Lease> visitor) {
         view.cells(
                 SystemKeys.LEASES,

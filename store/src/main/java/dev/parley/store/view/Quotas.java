@@ -4,10 +4,10 @@ import dev.parley.store.command.QuotaCommand.PutQuota;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
-import dev.parley.store.data.Limits;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.StateMap;
 import dev.parley.store.data.SystemKeys;
@@ -55,7 +55,7 @@ public final class Quotas {
                 .toBytes());
     }
 
-    /** All of them, in the order of their names; at most {@link Limits#QUOTAS_MAX}. */
+    /** All of them, in the order of their names; at most {@link CountedLimit#QUOTAS}. */
     public static List<Quota> all(MapView view, long revision) {
         List<Progress> progress = progress(view);
         if (progress.isEmpty()) {
@@ -119,7 +119,7 @@ public final class Quotas {
                 .map(content -> {
                     BinaryReader in = new BinaryReader(content);
                     return in.list(
-                            Limits.QUOTAS_MAX,
+                            CountedLimit.QUOTAS.ceiling(),
                             () -> new Progress(
                                     in.shortBytes(), in.flag() ? Optional.empty() : Optional.of(in.shortBytes())));
                 })

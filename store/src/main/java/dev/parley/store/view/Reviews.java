@@ -7,6 +7,7 @@ import dev.parley.store.command.SchemaEdit;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
@@ -65,7 +66,7 @@ public final class Reviews {
         if (own.size() >= Limits.REVIEWS_OPEN_PER_AUTHOR_MAX) {
             return Optional.of(new FullLimit("open-reviews-per-author", own));
         }
-        return open.size() >= Limits.REVIEWS_OPEN_MAX
+        return open.size() >= CountedLimit.OPEN_REVIEWS.max()
                 ? Optional.of(new FullLimit("open-reviews", open))
                 : Optional.empty();
     }

@@ -5,6 +5,7 @@ import dev.parley.store.command.RolloutCommand;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
@@ -106,7 +107,7 @@ public final class Rollouts {
     public static List<ProtectedScope> waivers(MapView view, long rollout) {
         return RolloutPart.WAIVERS
                 .read(view, rollout)
-                .map(in -> in.list(Limits.PROTECTIONS_MAX, () -> ProtectedScope.read(in)))
+                .map(in -> in.list(CountedLimit.PROTECTIONS.ceiling(), () -> ProtectedScope.read(in)))
                 .orElse(List.of());
     }
 

@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -269,6 +270,47 @@ class ChatHistoryTest {
             lost.removeAll(shown(history));
             assertTrue(!lost.isEmpty() && lost.size() <= PageVolume.PAGE_BYTES / 200, lost.size() + " are lost");
             assertTrue(lost.stream().noneMatch(room(history)::covers), "the other nodes are asked for them");
+        }
+    }
+
+    @Test
+    void salvagingTheTablesBringsNoErasedMessageBack() throws IOException {
+        var author = new Author("n2", 1);
+        try (ChatHistory history = open(EAGER)) {
+            post(history, messages.subList(0, 59));
+            flushAll(history);
+            post(history, messages.subList(59, 60));
+            assertTrue(room(history).erase(new Erasure("r", new TreeMap<>(Map.of(author, 60L)))));
+            flushAll(history);
+        }
+        // The journal, which has the messages too, is trimmed after a restart.
+        try (ChatHistory history = open(NEVER)) {
+            flushAll(history);
+        }
+        Files.writeString(directory.resolve("DAMAGED"), "");
+        try (ChatHistory history = open(NEVER)) {
+            assertEquals(
+                    inOrder.stream()
+                            .filter(message -> !message.author().equals(author))
+                            .toList(),
+                    shown(history));
+        }
+    }
+
+    @Test
+    void anErasureOfSeveralPagesLeavesOnlyLaterMessages() {
+        var author = new Author("n1", 1);
+        List<ChatMessage> posted = LongStream.rangeClosed(1, 2_500)
+                .mapToObj(n -> new ChatMessage("r", new ChatId(n, author), n, "ann", "x", 1))
+                .toList();
+        try (ChatHistory history = open(NEVER)) {
+            post(history, posted);
+            room(history).erase(new Erasure("r", new TreeMap<>(Map.of(author, 2_499L))));
+            history.publish();
+            assertEquals(List.of(posted.getLast()), shown(history));
+            assertEquals(
+                    Histories.of(List.of(posted.getLast())).state.digest(),
+                    room(history).digest());
         }
     }
 }

@@ -13,8 +13,8 @@ import dev.parley.store.command.HookScope;
 import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.MemberCommand;
 import dev.parley.store.command.Outcome;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Key;
-import dev.parley.store.data.Limits;
 import dev.parley.store.view.ClusterEvents;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Hooks;
@@ -116,10 +116,10 @@ final class HookHandlerTest {
 
     @Test
     void thereAreNoMoreThanSoMany() {
-        for (int i = 0; i < Limits.HOOKS_MAX; i++) {
+        for (int i = 0; i < CountedLimit.HOOKS.max(); i++) {
             assertInstanceOf(Outcome.HookStored.class, put("h" + i, "*", 0));
         }
-        assertEquals(new Outcome.LimitReached("hooks", Limits.HOOKS_MAX), put("more", "*", 0));
+        assertEquals(new Outcome.LimitReached("hooks", CountedLimit.HOOKS.max()), put("more", "*", 0));
         assertInstanceOf(Outcome.HookStored.class, put("h0", "node_left", 0));
         script.run(new HookCommand.DeleteHook("h0"));
         assertInstanceOf(Outcome.HookStored.class, put("more", "*", 0));

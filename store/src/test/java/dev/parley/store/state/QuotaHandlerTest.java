@@ -17,6 +17,7 @@ import dev.parley.store.command.QuotaCommand.DeleteQuota;
 import dev.parley.store.command.QuotaCommand.PutQuota;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
@@ -235,10 +236,10 @@ final class QuotaHandlerTest {
 
     @Test
     void thereAreNoMoreThanSoMany() {
-        for (int i = 0; i < Limits.QUOTAS_MAX; i++) {
+        for (int i = 0; i < CountedLimit.QUOTAS.max(); i++) {
             limit("q" + i, 1, ANY);
         }
-        assertEquals(new Outcome.LimitReached("quotas", Limits.QUOTAS_MAX), limit("more", 1, ANY));
+        assertEquals(new Outcome.LimitReached("quotas", CountedLimit.QUOTAS.max()), limit("more", 1, ANY));
         assertInstanceOf(Outcome.QuotaStored.class, limit("q1", 2, ANY));
     }
 }

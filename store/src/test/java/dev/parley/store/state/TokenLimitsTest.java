@@ -12,7 +12,7 @@ import dev.parley.store.command.LeaseCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.Bytes;
-import dev.parley.store.data.Limits;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Holdings;
@@ -58,7 +58,7 @@ final class TokenLimitsTest {
 
     @Test
     void aClusterThatOneUserHasFilledServesTheOthersAfterTheUpgrade() {
-        for (int i = 0; i < Limits.TOKENS_OF_LARGE_HOLDER; i++) {
+        for (int i = 0; i < CountedLimit.TOKENS.share(); i++) {
             token("orders", "orders");
         }
         setTotal(100_000);

@@ -1,12 +1,18 @@
 package dev.parley.coordination.gossip.channel;
 
+import dev.parley.coordination.gossip.Deletions;
 import dev.parley.coordination.gossip.LinkType;
 import dev.parley.coordination.gossip.Mesh;
+import dev.parley.coordination.gossip.NameShares;
 import dev.parley.coordination.gossip.PeerIdentity;
 import dev.parley.coordination.gossip.PeerService;
 import dev.parley.coordination.gossip.Priority;
 import dev.parley.coordination.gossip.RetentionLimit;
+import dev.parley.store.chat.Author;
+import dev.parley.store.chat.Erasure;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Claimant;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.MemoryBudget;
 import java.time.Duration;
 import java.util.List;
@@ -16,6 +22,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -33,7 +40,7 @@ public final class Channels implements PeerService, AutoCloseable {
     /** Of a message's data. */
     public static final int DATA_BYTES_MAX = 64 << 10;
 
-    public static final int TOPICS_MAX = 256;
+    private static final int DELETIONS_SERVICE = 5;
 
     private static final int KEPT_BYTES_MAX = 8 << 20;
     private static final int ROUND_MESSAGES_MAX = 500;
@@ -51,7 +58,17 @@ public final class Channels implements PeerService, AutoCloseable {
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile Optional<Thread> comparing = Optional.empty();
 
-    private Channels(Mesh mesh, LongSupplier epochMillis) {
+    private final NameShares shares = new NameShares(CountedLimit.CHANNELS);
+    private final Deletions deletions;
+    private final BooleanSupplier isUpgraded;
+    private volatile boolean hasReserve;
+
+    /** New topics number this node's messages from here on, so that a position in a deleted topic covers none of them. */
+    private long lastErased;
+
+    private Channels(Mesh mesh, BooleanSupplier isUpgraded, LongSupplier nanos, LongSupplier epochMillis) {
+        this.isUpgraded = isUpgraded;
+        this.deletions = new Deletions(mesh, DELETIONS_SERVICE, CountedLimit.CHANNEL_DELETIONS, new Eraser(), nanos);
         this.mesh = mesh;
         this.self = Publisher.of(mesh.self());
         this.epochMillis = epochMillis;
@@ -60,12 +77,15 @@ public final class Channels implements PeerService, AutoCloseable {
     /**
      * Before the mesh starts.
      *
+     * @param isUpgraded whether all members know the reserve; older ones disconnect from a node that has more topics than the limit
      * @param epochMillis the wall clock, for people
      * @param loops runs what goes on until {@link #close}, and again when it crashed
      */
-    public static Channels open(Mesh mesh, LongSupplier epochMillis, Executor loops) {
-        Channels channels = new Channels(mesh, epochMillis);
+    public static Channels open(
+            Mesh mesh, BooleanSupplier isUpgraded, LongSupplier nanos, LongSupplier epochMillis, Executor loops) {
+        Channels channels = new Channels(mesh, isUpgraded, nanos, epochMillis);
         mesh.register(SERVICE, channels);
+        mesh.register(DELETIONS_SERVICE, channels.deletions);
         loops.execute(channels::compare);
         loops.execute(channels::send);
         return channels;
@@ -82,14 +102,19 @@ public final class Channels implements PeerService, AutoCloseable {
         };
     }
 
-    /** @return the message; empty when there are {@link #TOPICS_MAX} topics already, and nothing is published */
+    /** Publishes a message of the node itself. */
     public Optional<ChannelMessage> publish(String name, Bytes data) {
+        return publish(name, data, Claimant.NODE);
+    }
+
+    /** Returns the message, or nothing if its topic is new and the claimant may not create another one. */
+    public Optional<ChannelMessage> publish(String name, Bytes data, Claimant claimant) {
         synchronized (topics) {
-            Optional<Topic> topic = topic(name);
+            Optional<Topic> topic = topic(name, claimant);
             if (topic.isEmpty()) {
                 return Optional.empty();
             }
-            long sequence = topic.get().nextSequence(self);
+            long sequence = topic.get().nextOwnSequence(self, lastErased);
             ChannelMessage message = new ChannelMessage(self, sequence, epochMillis.getAsLong(), data);
             take(topic.get(), message, sequence);
             topics.notifyAll();
@@ -103,14 +128,63 @@ public final class Channels implements PeerService, AutoCloseable {
         }
     }
 
-    private Optional<Topic> topic(String name) {
-        if (!topics.containsKey(name) && topics.size() >= TOPICS_MAX) {
+    private Optional<Topic> topic(String name, Claimant claimant) {
+        boolean isFull = !hasReserve && topics.size() >= CountedLimit.CHANNELS.max();
+        if (!topics.containsKey(name) && (isFull || !shares.tryAdd(name, claimant, topics.size()))) {
             return Optional.empty();
         }
         return Optional.of(topics.computeIfAbsent(name, none -> new Topic(KEPT_MAX, KEPT_BYTES_MAX)));
     }
 
+    private void removeIfEmpty(String name, Topic topic) {
+        if (topic.isEmpty()) {
+            topics.remove(name);
+            shares.remove(name);
+        }
+    }
+
+    public Deletions deletions() {
+        return deletions;
+    }
+
+    private final class Eraser implements Deletions.Store {
+        @Override
+        public SortedMap<Author, Long> newest(String name) {
+            SortedMap<Author, Long> newest = new TreeMap<>();
+            Channels.this.newest(name).seen().forEach((publisher, last) -> newest.put(publisher.author(), last));
+            return newest;
+        }
+
+        @Override
+        public void erase(Erasure erasure, Runnable done) {
+            synchronized (topics) {
+                lastErased = Math.max(lastErased, erasure.lastOf(self.author()));
+                Topic topic = topics.get(erasure.name());
+                if (topic != null) {
+                    topic.erase(erasure);
+                    removeIfEmpty(erasure.name(), topic);
+                }
+            }
+            done.run();
+        }
+    }
+
     // -- reading ------------------------------------------------------------------------------------------------------
+
+    public boolean exists(String name) {
+        synchronized (topics) {
+            return topics.containsKey(name);
+        }
+    }
+
+    /** The number of messages that this node has in each topic. */
+    public SortedMap<String, Integer> sizes() {
+        synchronized (topics) {
+            SortedMap<String, Integer> sizes = new TreeMap<>();
+            topics.forEach((name, topic) -> sizes.put(name, topic.size()));
+            return sizes;
+        }
+    }
 
     /** Behind the newest message this node has. */
     public Position newest(String name) {
@@ -159,12 +233,22 @@ public final class Channels implements PeerService, AutoCloseable {
         switch (TopicMessage.decode(content)) {
             case TopicMessage.Published(String name, var messages) -> {
                 synchronized (topics) {
-                    topic(name).ifPresent(topic -> messages.forEach(sent -> take(topic, sent.message(), sent.floor())));
+                    topic(name, Claimant.NODE).ifPresent(topic -> receive(name, topic, messages));
                     topics.notifyAll();
                 }
             }
             case TopicMessage.Newest(var positions) -> sendMissing(from.node(), positions);
         }
+    }
+
+    private void receive(String name, Topic topic, List<Topic.Sent> messages) {
+        for (Topic.Sent sent : messages) {
+            ChannelMessage message = sent.message();
+            if (!deletions.covers(name, message.publisher().author(), message.sequence())) {
+                take(topic, message, sent.floor());
+            }
+        }
+        removeIfEmpty(name, topic);
     }
 
     private void sendMissing(String node, SortedMap<String, Position> theirs) {
@@ -198,12 +282,9 @@ public final class Channels implements PeerService, AutoCloseable {
         try {
             for (boolean last = false; !last; Thread.sleep(SEND_PAUSE)) {
                 last = closed.get();
-                awaitUnsent().forEach((name, messages) -> {
-                    List<Topic.Sent> sent = messages.stream()
-                            .map(message -> new Topic.Sent(message, 1))
-                            .toList();
-                    mesh.sendToAll(SERVICE, priority(name), new TopicMessage.Published(name, sent).encode());
-                });
+                awaitUnsent()
+                        .forEach((name, sent) -> mesh.sendToAll(
+                                SERVICE, priority(name), new TopicMessage.Published(name, sent).encode()));
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -211,9 +292,9 @@ public final class Channels implements PeerService, AutoCloseable {
     }
 
     /** Nothing once it is closed and all was sent. */
-    private SortedMap<String, List<ChannelMessage>> awaitUnsent() throws InterruptedException {
+    private SortedMap<String, List<Topic.Sent>> awaitUnsent() throws InterruptedException {
         synchronized (topics) {
-            SortedMap<String, List<ChannelMessage>> unsent = takeUnsent();
+            SortedMap<String, List<Topic.Sent>> unsent = takeUnsent();
             while (unsent.isEmpty() && !closed.get()) {
                 topics.wait();
                 unsent = takeUnsent();
@@ -222,12 +303,16 @@ public final class Channels implements PeerService, AutoCloseable {
         }
     }
 
-    private SortedMap<String, List<ChannelMessage>> takeUnsent() {
-        SortedMap<String, List<ChannelMessage>> unsent = new TreeMap<>();
+    private SortedMap<String, List<Topic.Sent>> takeUnsent() {
+        SortedMap<String, List<Topic.Sent>> unsent = new TreeMap<>();
         topics.forEach((name, topic) -> {
             List<ChannelMessage> messages = topic.takeUnsent(self, ROUND_MESSAGES_MAX, ROUND_BYTES_MAX);
             if (!messages.isEmpty()) {
-                unsent.put(name, messages);
+                unsent.put(
+                        name,
+                        messages.stream()
+                                .map(message -> new Topic.Sent(message, topic.firstOwn()))
+                                .toList());
             }
         });
         return unsent;
@@ -238,6 +323,10 @@ public final class Channels implements PeerService, AutoCloseable {
         comparing = Optional.of(Thread.currentThread());
         while (!closed.get()) {
             mesh.sendToAll(SERVICE, Priority.DATA, newest().encode());
+            deletions.maintain();
+            if (!hasReserve && isUpgraded.getAsBoolean()) {
+                hasReserve = true;
+            }
             LockSupport.parkNanos(COMPARE_EVERY.toNanos());
         }
     }

@@ -1,6 +1,7 @@
 package dev.parley.coordination.gossip.channel;
 
 import dev.parley.coordination.gossip.PeerIdentity;
+import dev.parley.store.chat.Author;
 import java.util.Comparator;
 import java.util.Optional;
 
@@ -15,6 +16,10 @@ public record Publisher(String node, long incarnation) implements Comparable<Pub
 
     static Publisher of(PeerIdentity node) {
         return new Publisher(node.node(), node.incarnation().getMostSignificantBits());
+    }
+
+    Author author() {
+        return new Author(node, incarnation);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.parley.coordination.gossip.channel;
 
 import dev.parley.coordination.gossip.RetentionLimit;
+import dev.parley.store.chat.Erasure;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,6 +24,7 @@ final class Topic implements RetentionLimit.Buffer {
     private final SortedMap<Publisher, Long> heads = new TreeMap<>();
     private long received;
     private long sent;
+    private long firstOwn = 1;
     private int bytes;
 
     Topic(int messagesMax, int bytesMax) {
@@ -55,6 +57,34 @@ final class Topic implements RetentionLimit.Buffer {
             bytes -= last.remove().bytes();
         }
         return true;
+    }
+
+    /** The number of this node's next message. If it has none in the topic, its numbers begin after {@code lastErased}. */
+    long nextOwnSequence(Publisher self, long lastErased) {
+        if (heads.containsKey(self)) {
+            return nextSequence(self);
+        }
+        sent = lastErased;
+        firstOwn = lastErased + 1;
+        return firstOwn;
+    }
+
+    /** The number with which this node's messages began. */
+    long firstOwn() {
+        return firstOwn;
+    }
+
+    void erase(Erasure erasure) {
+        last.removeIf(message ->
+                message.sequence() <= erasure.lastOf(message.publisher().author()));
+        heads.entrySet()
+                .removeIf(
+                        head -> head.getValue() <= erasure.lastOf(head.getKey().author()));
+        bytes = last.stream().mapToInt(ChannelMessage::bytes).sum();
+    }
+
+    int size() {
+        return last.size();
     }
 
     @Override

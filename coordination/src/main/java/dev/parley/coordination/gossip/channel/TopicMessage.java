@@ -3,6 +3,7 @@ package dev.parley.coordination.gossip.channel;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Malformed;
 import java.util.List;
 import java.util.SortedMap;
@@ -49,7 +50,7 @@ sealed interface TopicMessage {
             }
             case 2 -> {
                 SortedMap<String, Position> positions = new TreeMap<>();
-                int topics = in.count(Channels.TOPICS_MAX);
+                int topics = in.count(CountedLimit.CHANNELS.ceiling());
                 for (int i = 0; i < topics; i++) {
                     positions.put(in.text(), position(in, content.size()));
                 }

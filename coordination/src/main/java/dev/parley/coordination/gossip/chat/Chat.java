@@ -1,12 +1,16 @@
 package dev.parley.coordination.gossip.chat;
 
+import dev.parley.coordination.gossip.Deletions;
 import dev.parley.coordination.gossip.Mesh;
 import dev.parley.coordination.gossip.chat.ChatReplication.Pending;
 import dev.parley.store.chat.Author;
 import dev.parley.store.chat.ChatHistory;
 import dev.parley.store.chat.ChatId;
 import dev.parley.store.chat.ChatMessage;
+import dev.parley.store.chat.Erasure;
 import dev.parley.store.chat.RoomRetention;
+import dev.parley.store.data.Claimant;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.memory.MemoryAccount;
 import dev.parley.store.table.Scrub;
@@ -16,9 +20,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Chat rooms of the cluster, at this node. A message is on this node's disk before anybody sees it; all nodes come to hold
@@ -28,6 +35,7 @@ public final class Chat implements AutoCloseable {
     /** Its number on the links. */
     public static final int SERVICE = 3;
 
+    private static final int DELETIONS_SERVICE = 6;
     private static final Duration RETAIN_EVERY = Duration.ofSeconds(1);
 
     private final Mesh mesh;
@@ -41,9 +49,13 @@ public final class Chat implements AutoCloseable {
     private final ChatHistory history;
     private final HistoryWriter writer;
     private final ChatReplication links;
+    private final Deletions deletions;
     private final MemoryAccount catchUpMemory = MemoryAccount.limitedTo(MemoryBudget.CHAT_CATCH_UP.bytes());
     private final AtomicBoolean closed = new AtomicBoolean();
     private long retainAtNanos;
+
+    /** New rooms number this node's messages from here on, so that a position in a deleted room covers none of them. */
+    private long lastErased;
 
     private Chat(Mesh mesh, ChatHistory history, ChatConfig config, LongSupplier nanos, LongSupplier epochMillis) {
         this.mesh = mesh;
@@ -55,7 +67,9 @@ public final class Chat implements AutoCloseable {
         this.rooms = new Rooms(history);
         this.history = history;
         this.writer = new HistoryWriter(history, clock, this::maintain);
-        this.links = new ChatReplication(mesh, self, clock, rooms, writer);
+        this.deletions =
+                new Deletions(mesh, DELETIONS_SERVICE, CountedLimit.ROOM_DELETIONS, new Eraser(history), nanos);
+        this.links = new ChatReplication(mesh, self, clock, rooms, writer, deletions);
         this.retainAtNanos = nanos.getAsLong() + config.patience().toNanos();
     }
 
@@ -75,6 +89,11 @@ public final class Chat implements AutoCloseable {
             Mesh mesh, Path directory, ChatConfig config, LongSupplier nanos, LongSupplier epochMillis) {
         ChatHistory history = ChatHistory.open(directory, config.tables(), mesh.self()::incarnation);
         Chat chat = new Chat(mesh, history, config, nanos, epochMillis);
+        for (Erasure erasure : history.erasures()) {
+            chat.rooms.erase(erasure);
+            chat.deletions.resume(erasure);
+        }
+        mesh.register(DELETIONS_SERVICE, chat.deletions);
         chat.links.start();
         chat.writer.start();
         return chat;
@@ -91,6 +110,9 @@ public final class Chat implements AutoCloseable {
         if (now - retainAtNanos >= 0) {
             retainAtNanos = now + RETAIN_EVERY.toNanos();
             rooms.retain(retention, epochMillis.getAsLong(), links.stable());
+            if (writer.isIdle()) {
+                rooms.removeBlank();
+            }
         }
         rooms.maintain(now);
     }
@@ -117,7 +139,7 @@ public final class Chat implements AutoCloseable {
         record Refused(String why) implements Result {}
 
         /** The message was not accepted because it would create another room. A retry will not help. */
-        record TooManyRooms(int max) implements Result {}
+        record TooManyRooms() implements Result {}
 
         /** It may be there, or come to be. */
         record Unknown() implements Result {}
@@ -129,11 +151,22 @@ public final class Chat implements AutoCloseable {
      * @param origin who posts it, to know it by in {@link Follower#await}
      */
     public Result post(String room, String user, String text, Acks acks, Duration timeout, Origin origin) {
-        Optional<Room> place = rooms.room(room);
-        if (place.isEmpty()) {
-            return new Result.TooManyRooms(Rooms.MAX);
+        return post(room, user, text, acks, timeout, origin, () -> Claimant.ANONYMOUS);
+    }
+
+    /** Posts for a user, who is looked up only if the room is new, and who may then draw on the reserve of rooms. */
+    public Result post(
+            String room,
+            String user,
+            String text,
+            Acks acks,
+            Duration timeout,
+            Origin origin,
+            Supplier<Claimant> creator) {
+        if (rooms.find(room).isEmpty() && !rooms.admit(room, creator.get())) {
+            return new Result.TooManyRooms();
         }
-        Optional<Pending> posted = write(place.get(), room, user, text, origin);
+        Optional<Pending> posted = write(room, user, text, origin);
         if (posted.isEmpty()) {
             return new Result.Refused("too many messages are waiting to be written");
         }
@@ -156,13 +189,13 @@ public final class Chat implements AutoCloseable {
      *
      * @return empty when too much waits to be written
      */
-    private Optional<Pending> write(Room room, String name, String user, String text, Origin origin) {
+    private Optional<Pending> write(String name, String user, String text, Origin origin) {
         synchronized (clock) {
-            long sequence = sequences.getOrDefault(name, 0L) + 1;
+            long sequence = sequences.getOrDefault(name, lastErased) + 1;
             ChatMessage message = new ChatMessage(
                     name, new ChatId(clock.tick(), self), sequence, user, text, epochMillis.getAsLong());
             Pending pending = links.expect(message);
-            if (!writer.offer(new HistoryWriter.Work(List.of(message), () -> durable(room, pending, origin)))) {
+            if (!writer.offer(new HistoryWriter.Work(List.of(message), () -> durable(pending, origin)))) {
                 links.expectNoMore(pending);
                 clock.arrived(message.id().stamp());
                 return Optional.empty();
@@ -173,12 +206,53 @@ public final class Chat implements AutoCloseable {
     }
 
     /** Only now does anybody see it. */
-    private void durable(Room room, Pending pending, Origin origin) {
+    private void durable(Pending pending, Origin origin) {
         ChatMessage message = pending.message();
-        room.arrive(message, Optional.of(origin));
+        rooms.roomToChange(message.room()).arrive(message, Optional.of(origin));
         clock.arrived(message.id().stamp());
         pending.keptBy(self.node());
         links.tell(message);
+    }
+
+    public Deletions deletions() {
+        return deletions;
+    }
+
+    private final class Eraser implements Deletions.Store {
+        private final ChatHistory history;
+
+        Eraser(ChatHistory history) {
+            this.history = history;
+        }
+
+        @Override
+        public SortedMap<Author, Long> newest(String name) {
+            SortedMap<Author, Long> newest = new TreeMap<>();
+            rooms.find(name).ifPresent(room -> room.held()
+                    .coverage()
+                    .numbers()
+                    .forEach((author, numbers) -> newest.put(author, numbers.last())));
+            return newest;
+        }
+
+        @Override
+        public void erase(Erasure erasure, Runnable done) {
+            writer.offer(new HistoryWriter.Work(List.of(), List.of(erasure), () -> {
+                synchronized (clock) {
+                    lastErased = Math.max(lastErased, erasure.lastOf(self));
+                    sequences.remove(erasure.name(), erasure.lastOf(self));
+                }
+                if (rooms.erase(erasure)) {
+                    done.run();
+                }
+            }));
+        }
+
+        /** If the queue is full, the erasure stays on the disk, and is forgotten after the next start. */
+        @Override
+        public void forget(Erasure erasure) {
+            writer.offer(new HistoryWriter.Work(List.of(), () -> history.forget(erasure)));
+        }
     }
 
     // -- reading ------------------------------------------------------------------------------------------------------
@@ -188,10 +262,16 @@ public final class Chat implements AutoCloseable {
 
     /** Rooms with messages, in the order of their names. */
     public List<RoomInfo> rooms() {
-        return rooms.all().stream()
-                .map(Room::info)
-                .filter(info -> info.messages() > 0)
-                .toList();
+        return allRooms().stream().filter(info -> info.messages() > 0).toList();
+    }
+
+    /** Includes the rooms whose messages have all expired, which still count toward the limit. */
+    public List<RoomInfo> allRooms() {
+        return rooms.all().stream().map(Room::info).toList();
+    }
+
+    public int roomCount() {
+        return rooms.count();
     }
 
     /** Which messages. */

@@ -1,5 +1,6 @@
 package dev.parley.coordination.gossip.chat;
 
+import dev.parley.coordination.gossip.Deletions;
 import dev.parley.coordination.gossip.LinkType;
 import dev.parley.coordination.gossip.Mesh;
 import dev.parley.coordination.gossip.PeerIdentity;
@@ -11,6 +12,7 @@ import dev.parley.store.chat.RoomState;
 import dev.parley.store.chat.Stability;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Claimant;
 import dev.parley.store.merkle.Sha256;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,6 +55,7 @@ final class ChatReplication implements PeerService {
     private final ChatClock clock;
     private final Rooms rooms;
     private final HistoryWriter writer;
+    private final Deletions deletions;
     private final Map<ChatGossip.Kept, Pending> pending = new ConcurrentHashMap<>();
     private final Stability stability = new Stability();
     private final Map<String, UUID> incarnations = new HashMap<>();
@@ -101,12 +104,13 @@ final class ChatReplication implements PeerService {
         }
     }
 
-    ChatReplication(Mesh mesh, Author self, ChatClock clock, Rooms rooms, HistoryWriter writer) {
+    ChatReplication(Mesh mesh, Author self, ChatClock clock, Rooms rooms, HistoryWriter writer, Deletions deletions) {
         this.mesh = mesh;
         this.self = self;
         this.clock = clock;
         this.rooms = rooms;
         this.writer = writer;
+        this.deletions = deletions;
     }
 
     void start() {
@@ -167,13 +171,11 @@ final class ChatReplication implements PeerService {
     private void keep(PeerIdentity from, List<ChatMessage> messages, boolean live, boolean more) {
         List<ChatMessage> wanted = messages.stream().filter(this::isUsable).toList();
         List<ChatMessage> fresh = wanted.stream()
-                .filter(message -> rooms.room(message.room())
-                        .filter(room -> !room.covers(message))
-                        .isPresent())
+                .filter(message -> !isHeld(message) && rooms.admit(message.room(), Claimant.NODE))
                 .toList();
         Runnable durable = () -> {
-            fresh.forEach(
-                    message -> rooms.find(message.room()).ifPresent(room -> room.arrive(message, Optional.empty())));
+            fresh.stream().filter(message -> !isDeleted(message)).forEach(message -> rooms.roomToChange(message.room())
+                    .arrive(message, Optional.empty()));
             if (live) {
                 List<ChatGossip.Kept> kept = wanted.stream()
                         .filter(this::isHeld)
@@ -190,7 +192,27 @@ final class ChatReplication implements PeerService {
 
     /** There may be too many rooms for it. */
     private boolean isHeld(ChatMessage message) {
-        return rooms.find(message.room()).filter(room -> room.covers(message)).isPresent();
+        return isDeleted(message)
+                || rooms.find(message.room())
+                        .filter(room -> room.covers(message))
+                        .isPresent();
+    }
+
+    private boolean isDeleted(ChatMessage message) {
+        return deletions.covers(message.room(), message.author(), message.sequence());
+    }
+
+    /** Whether the sender had not applied a deletion yet. Nothing is learned from such a room. */
+    private boolean isOutdated(String room, RoomState.Held held) {
+        return held.coverage().numbers().entrySet().stream()
+                .anyMatch(author -> deletions.covers(
+                        room, author.getKey(), author.getValue().first()));
+    }
+
+    private void adopt(String room, RoomState.Held held) {
+        if (!isOutdated(room, held) && rooms.admit(room, Claimant.NODE)) {
+            rooms.roomToChange(room).adopt(held.floor(), held.forgotten());
+        }
     }
 
     private boolean isUsable(ChatMessage message) {
@@ -235,15 +257,11 @@ final class ChatReplication implements PeerService {
                 .forEach(awaited -> awaited.keptBy(from.node()));
         boolean all = true;
         for (Map.Entry<String, RoomState.Held> theirs : have.rooms().entrySet()) {
-            Optional<Room> room = rooms.room(theirs.getKey());
-            all &= room.isPresent();
-            if (room.isPresent()) {
-                RoomState.Held held = theirs.getValue();
-                all &= room.get().coversAll(held.coverage());
-                if (room.get().learnsFrom(held) && clock.witness(held.floor().stamp())) {
-                    writer.offer(
-                            new HistoryWriter.Work(List.of(), () -> room.get().adopt(held.floor(), held.forgotten())));
-                }
+            Room room = rooms.roomToRead(theirs.getKey());
+            RoomState.Held held = theirs.getValue();
+            all &= room.coversAll(held.coverage());
+            if (room.learnsFrom(held) && clock.witness(held.floor().stamp())) {
+                writer.offer(new HistoryWriter.Work(List.of(), () -> adopt(theirs.getKey(), held)));
             }
         }
         if (all && have.isAboutAll()) { // of parts, an equal hash will tell when nothing is missing any more
@@ -345,6 +363,7 @@ final class ChatReplication implements PeerService {
             if (!mesh.peers().isEmpty()) {
                 mesh.sendToAll(Chat.SERVICE, Priority.CHAT, digest().encode());
             }
+            deletions.maintain();
             LockSupport.parkNanos(COMPARE_EVERY.toNanos());
         }
     }

@@ -3,6 +3,7 @@ package dev.parley.coordination.gossip.chat;
 import dev.parley.store.chat.ChatEntry;
 import dev.parley.store.chat.ChatHistory;
 import dev.parley.store.chat.ChatMessage;
+import dev.parley.store.chat.Erasure;
 import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.memory.MemoryAccount;
 import dev.parley.store.storage.FullDiskWait;
@@ -22,8 +23,12 @@ final class HistoryWriter implements AutoCloseable {
     private static final int GROUP_MAX = 1_000;
     private static final long LOOK_EVERY_MILLIS = 500;
 
-    /** Messages, and what follows when they are on disk. */
-    record Work(List<ChatMessage> messages, Runnable durable) {
+    /** Messages and erasures, and what follows when they are on disk. */
+    record Work(List<ChatMessage> messages, List<Erasure> erasures, Runnable durable) {
+        Work(List<ChatMessage> messages, Runnable durable) {
+            this(messages, List.of(), durable);
+        }
+
         long bytes() {
             return messages.stream().mapToLong(ChatMessage::bytes).sum();
         }
@@ -61,6 +66,10 @@ final class HistoryWriter implements AutoCloseable {
             memory.release(work.bytes());
         }
         return queued;
+    }
+
+    boolean isIdle() {
+        return waiting.isEmpty();
     }
 
     private void run() {
@@ -102,6 +111,7 @@ final class HistoryWriter implements AutoCloseable {
     private void write(List<Work> group) {
         List<ChatEntry> entries = new ArrayList<>();
         group.forEach(work -> work.messages().forEach(message -> entries.add(new ChatEntry.Posted(message))));
+        group.forEach(work -> work.erasures().forEach(erasure -> entries.add(new ChatEntry.Erased(erasure))));
         clock.reservation().ifPresent(stamp -> entries.add(new ChatEntry.Clock(stamp)));
         if (!entries.isEmpty()) {
             history.write(entries);

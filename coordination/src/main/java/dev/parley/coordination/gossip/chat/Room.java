@@ -5,6 +5,7 @@ import dev.parley.store.chat.ChatHistory;
 import dev.parley.store.chat.ChatId;
 import dev.parley.store.chat.ChatMessage;
 import dev.parley.store.chat.Coverage;
+import dev.parley.store.chat.Erasure;
 import dev.parley.store.chat.RoomPages;
 import dev.parley.store.chat.RoomRetention;
 import dev.parley.store.chat.RoomState;
@@ -127,6 +128,29 @@ final class Room implements RetentionLimit.Buffer {
             state.adopt(floor, forgotten);
             return true;
         });
+    }
+
+    /**
+     * Followers that have read everything continue with later messages, and the others are told that they lag.
+     *
+     * @return false if the tables are damaged, so that some of the messages may remain
+     */
+    synchronized boolean erase(Erasure erasure) {
+        try {
+            if (state.erase(erasure)) {
+                shrinkTo(0);
+            }
+            return true;
+        } catch (DamagedTables known) {
+            return false;
+        } finally {
+            history.publish();
+            touch();
+        }
+    }
+
+    synchronized boolean isBlank() {
+        return state.isBlank();
     }
 
     /** See {@link RoomState#retain}. */

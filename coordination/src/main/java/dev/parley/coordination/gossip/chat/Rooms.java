@@ -1,9 +1,13 @@
 package dev.parley.coordination.gossip.chat;
 
+import dev.parley.coordination.gossip.NameShares;
 import dev.parley.coordination.gossip.RetentionLimit;
 import dev.parley.store.chat.ChatHistory;
+import dev.parley.store.chat.Erasure;
 import dev.parley.store.chat.RoomRetention;
 import dev.parley.store.chat.RoomState;
+import dev.parley.store.data.Claimant;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.MemoryBudget;
 import java.lang.ref.WeakReference;
 import java.util.Collection;
@@ -17,12 +21,14 @@ import java.util.function.BiConsumer;
 
 /** The rooms at this node, a bounded number of them. Any thread, but for what is said to be the owner's. */
 final class Rooms {
-    static final int MAX = 1_000;
 
     private final ChatHistory history;
     private final Map<String, Room> rooms = new ConcurrentHashMap<>();
     /** Those without a message, for as long as somebody follows them. Its monitor is held by whoever makes a room. */
     private final Map<String, WeakReference<Room>> awaited = new HashMap<>();
+
+    /** Guarded by {@link #awaited}. */
+    private final NameShares shares = new NameShares(CountedLimit.ROOMS);
 
     /** Confined to the owner. */
     private final RetentionLimit recent = new RetentionLimit(MemoryBudget.CHAT_RECENT.bytes());
@@ -33,18 +39,61 @@ final class Rooms {
         history.rooms().forEach((name, state) -> rooms.put(name, new Room(name, history, state, this::retained)));
     }
 
-    /** For who has a message for it. Empty when it is not there and there are too many already. */
-    Optional<Room> room(String name) {
-        Room known = rooms.get(name);
-        if (known != null) {
-            return Optional.of(known);
+    /** Creates the room if necessary. Returns false if it does not exist, and the claimant may not create another one. */
+    boolean admit(String name, Claimant claimant) {
+        if (rooms.containsKey(name)) {
+            return true;
         }
         synchronized (awaited) {
-            if (rooms.size() >= MAX && !rooms.containsKey(name)) {
-                return Optional.empty();
+            if (!rooms.containsKey(name) && !shares.tryAdd(name, claimant, rooms.size())) {
+                return false;
             }
-            return Optional.of(rooms.computeIfAbsent(name, this::awaitedOrFresh));
+            rooms.computeIfAbsent(name, this::awaitedOrFresh);
+            return true;
         }
+    }
+
+    /** The room for a change that was admitted, even if the room has been deleted since. Only for the owner. */
+    Room roomToChange(String name) {
+        synchronized (awaited) {
+            return rooms.computeIfAbsent(name, this::awaitedOrFresh);
+        }
+    }
+
+    /** Only for the owner. Returns false if some of the messages may remain. */
+    boolean erase(Erasure erasure) {
+        Room room = rooms.get(erasure.name());
+        if (room == null) {
+            return true;
+        }
+        boolean isErased = room.erase(erasure);
+        if (room.isBlank()) {
+            remove(erasure.name(), room);
+        }
+        return isErased;
+    }
+
+    /** Frees the name. The followers keep the room, so they see the messages of a later room with that name. */
+    private void remove(String name, Room room) {
+        history.removeRoom(name);
+        synchronized (awaited) {
+            rooms.remove(name);
+            shares.remove(name);
+            awaited.put(name, new WeakReference<>(room));
+        }
+    }
+
+    /** Removes the rooms whose first message never arrived. Only for the owner, while no messages wait to be written. */
+    void removeBlank() {
+        rooms.forEach((name, room) -> {
+            if (room.isBlank()) {
+                remove(name, room);
+            }
+        });
+    }
+
+    int count() {
+        return rooms.size();
     }
 
     /** One that is not there does not come into being, but is the one that will. */
@@ -107,6 +156,9 @@ final class Rooms {
     /** The owner gives up what need not be kept. */
     void retain(RoomRetention retention, long nowMillis, long stable) {
         rooms.values().forEach(room -> room.retain(retention, nowMillis, stable));
+        synchronized (awaited) {
+            awaited.values().removeIf(followed -> followed.refersTo(null));
+        }
     }
 
     /** The owner writes down what changed. */

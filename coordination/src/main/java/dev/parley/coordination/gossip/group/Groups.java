@@ -6,6 +6,7 @@ import dev.parley.coordination.gossip.PeerIdentity;
 import dev.parley.coordination.gossip.PeerService;
 import dev.parley.coordination.gossip.Priority;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.MemoryBudget;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ public final class Groups implements PeerService, AutoCloseable {
     public static final int SERVICE = 1;
 
     /** Members that may have joined through one node. */
-    public static final int OWN_MAX = 10_000;
+    public static final int OWN_MAX = CountedLimit.GROUP_MEMBERS.max();
 
     /** Of their names and what they bring, as they are told to a peer that connects: it must fit into what may wait for it. */
     public static final int OWN_BYTES_MAX = (int) MemoryBudget.GROUP_MEMBERS.bytes() / 3;
@@ -96,6 +97,13 @@ public final class Groups implements PeerService, AutoCloseable {
                 settle(() -> state.leaveOnce(group, member));
             }
         };
+    }
+
+    /** The number of members that have joined through this node. */
+    public int ownCount() {
+        synchronized (state) {
+            return state.ownCount();
+        }
     }
 
     /** What became of a member. */

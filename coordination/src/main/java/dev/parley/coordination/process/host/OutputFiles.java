@@ -8,11 +8,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +27,7 @@ import org.slf4j.LoggerFactory;
 final class OutputFiles {
     private static final Logger LOG = LoggerFactory.getLogger(OutputFiles.class);
     private static final String SUFFIX = ".log";
-    private static final int PROCESSES_MAX = 1_000;
+
     private static final int NAME_CHARS_MAX = 150;
 
     private final OutputConfig config;
@@ -53,23 +55,18 @@ final class OutputFiles {
                         + process.length();
     }
 
-    /** Of more than a thousand processes the ones that were silent longest are forgotten. */
-    static void dropForgotten(Path all) {
-        try (Stream<Path> found = Files.exists(all) ? Files.list(all) : Stream.empty()) {
-            List<Path> byAge = found.sorted(
-                            Comparator.comparing(OutputFiles::lastWritten).reversed())
-                    .toList();
-            byAge.stream().skip(PROCESSES_MAX).forEach(OutputFiles::delete);
-        } catch (IOException unreadable) {
-            LOG.atWarn().setCause(unreadable).log("could not delete old process output");
-        }
-    }
-
-    private static FileTime lastWritten(Path path) {
-        try {
-            return Files.getLastModifiedTime(path);
-        } catch (IOException gone) {
-            return FileTime.fromMillis(0);
+    /** Deletes the output of all processes but the given ones, which are looked up only if there is any output. */
+    static void deleteAllBut(Path all, Supplier<Optional<Set<String>>> processes) {
+        try (Stream<Path> found = Files.isDirectory(all) ? Files.list(all) : Stream.empty()) {
+            Set<Path> unused = found.filter(Files::isDirectory).collect(Collectors.toCollection(HashSet::new));
+            if (!unused.isEmpty()) {
+                processes.get().ifPresent(names -> {
+                    names.forEach(name -> unused.remove(all.resolve(fileName(name))));
+                    unused.forEach(OutputFiles::delete);
+                });
+            }
+        } catch (IOException | RuntimeException unreadable) {
+            LOG.atWarn().setCause(unreadable).log("could not delete the output of removed processes");
         }
     }
 

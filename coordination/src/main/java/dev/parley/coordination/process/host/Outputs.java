@@ -14,11 +14,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * What the processes of this node say. Whoever says something only puts it into the bounded buffer of the process; one thread
@@ -44,6 +47,7 @@ final class Outputs implements AutoCloseable {
     private final BlockingQueue<Task> tasks = new LinkedBlockingQueue<>();
     private final Map<String, List<LogListener>> listeners = new HashMap<>();
     private final AtomicBoolean closed = new AtomicBoolean();
+    private final AtomicBoolean isSweepQueued = new AtomicBoolean();
     private final Thread writer =
             Thread.ofPlatform().daemon().name("process-output").unstarted(this::write);
 
@@ -56,13 +60,15 @@ final class Outputs implements AutoCloseable {
 
         record Leave(String name, LogListener listener) implements Task {}
 
+        record Sweep(Supplier<Optional<Set<String>>> processes) implements Task {}
+
         record End() implements Task {}
     }
 
     Outputs(OutputConfig config, LongSupplier epochMillis) {
         this.config = config;
         this.epochMillis = epochMillis;
-        OutputFiles.dropForgotten(config.directory());
+
         writer.start();
     }
 
@@ -137,6 +143,13 @@ final class Outputs implements AutoCloseable {
         return voices.containsKey(name);
     }
 
+    /** The writer's thread looks up the processes and deletes, so a process that starts meanwhile loses nothing. */
+    void deleteAllBut(Supplier<Optional<Set<String>>> processes) {
+        if (isSweepQueued.compareAndSet(false, true)) {
+            tasks.add(new Task.Sweep(processes));
+        }
+    }
+
     AutoCloseable follow(String name, int newest, LogListener listener) {
         Voice voice = voice(name);
         tasks.add(new Task.Follow(voice, Math.clamp(newest, 0, NEWEST_MAX), voice.next(), listener));
@@ -155,6 +168,11 @@ final class Outputs implements AutoCloseable {
                 case Task.Write(Voice voice) -> voice.write();
                 case Task.Follow follow -> begin(follow);
                 case Task.Leave(String name, LogListener listener) -> leave(name, listener);
+                case Task.Sweep(var processes) -> {
+                    isSweepQueued.set(false);
+                    voices.values().removeIf(unused -> unused.refersTo(null));
+                    OutputFiles.deleteAllBut(config.directory(), processes);
+                }
                 case Task.End end -> {
                     voices.values().stream()
                             .map(WeakReference::get)

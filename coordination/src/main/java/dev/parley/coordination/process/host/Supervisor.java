@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -138,6 +141,15 @@ public final class Supervisor implements ProcessHost {
     @Override
     public AutoCloseable follow(String name, int newest, LogListener listener) {
         return outputs.follow(name, newest, listener);
+    }
+
+    /**
+     * Deletes the output of removed processes in the background.
+     *
+     * @param registered returns the names of all processes in the cluster, or nothing if they are unknown at the moment
+     */
+    public void deleteOutputOfAllBut(Supplier<Optional<Set<String>>> registered) {
+        outputs.deleteAllBut(registered);
     }
 
     @Override

@@ -8,6 +8,8 @@ import dev.parley.coordination.gossip.Mesh;
 import dev.parley.coordination.gossip.MeshTrio;
 import dev.parley.coordination.health.LoopSupervisor;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Claimant;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.MemoryBudget;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +35,9 @@ class ChannelsTest {
     }
 
     private void open(Mesh mesh) {
-        channels.put(mesh.self().node(), Channels.open(mesh, System::currentTimeMillis, parts.part("channels")));
+        channels.put(
+                mesh.self().node(),
+                Channels.open(mesh, () -> true, System::nanoTime, System::currentTimeMillis, parts.part("channels")));
     }
 
     @AfterEach
@@ -117,13 +121,20 @@ class ChannelsTest {
 
     @Test
     void thereAreOnlySoManyTopics() {
-        for (int i = 0; i < Channels.TOPICS_MAX; i++) {
+        for (int i = 0; i < CountedLimit.CHANNELS.max(); i++) {
             assertEquals(
                     true, channels.get("n1").publish("t" + i, Bytes.utf8("1")).isPresent());
         }
         assertEquals(
-                false, channels.get("n1").publish("one-more", Bytes.utf8("1")).isPresent());
+                false,
+                channels.get("n1")
+                        .publish("one-more", Bytes.utf8("1"), Claimant.ANONYMOUS)
+                        .isPresent());
         assertEquals(true, channels.get("n1").publish("t5", Bytes.utf8("2")).isPresent());
+        // The node's own notices draw on the reserve, and the other nodes accept them.
+        await().until(() ->
+                channels.get("n1").publish("config", Bytes.utf8("1")).isPresent());
+        await().until(() -> channels.get("n2").sizes().size() == CountedLimit.CHANNELS.max() + 1);
     }
 
     @Test

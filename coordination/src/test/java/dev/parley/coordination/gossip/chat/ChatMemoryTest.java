@@ -49,7 +49,7 @@ final class ChatMemoryTest {
 
     private void post(String room, long from, long to) {
         for (long number = from; number <= to; number++) {
-            rooms.room(room).orElseThrow().arrive(message(room, number), Optional.empty());
+            rooms.roomToChange(room).arrive(message(room, number), Optional.empty());
         }
     }
 

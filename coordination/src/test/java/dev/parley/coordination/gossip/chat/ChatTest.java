@@ -9,6 +9,7 @@ import dev.parley.coordination.gossip.Mesh;
 import dev.parley.coordination.gossip.MeshTrio;
 import dev.parley.store.chat.ChatMessage;
 import dev.parley.store.chat.RoomRetention;
+import dev.parley.store.data.CountedLimit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -270,7 +271,7 @@ class ChatTest {
     void aRoomBeginsWithItsFirstMessageAndNotWithWhoFollowsIt() throws InterruptedException {
         Chat chat = chats.get("n1");
         Chat.Follower follower = chat.follow("r", Optional.empty(), 50, 50, new Chat.Origin());
-        for (int i = 0; i < Rooms.MAX; i++) {
+        for (int i = 0; i < CountedLimit.ROOMS.max(); i++) {
             chat.follow("looked-at-" + i, Optional.empty(), 50, 50, new Chat.Origin());
         }
         assertInstanceOf(Chat.Result.Posted.class, post("n1", "first", Chat.Acks.LOCAL, PATIENCE));

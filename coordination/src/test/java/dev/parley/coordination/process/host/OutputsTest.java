@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -232,5 +234,18 @@ class OutputsTest {
             assertEquals(
                     List.of(new LogLine(1, 42, "out", "first"), new LogLine(2, 42, "out", "second")), all(outputs));
         }
+    }
+
+    @Test
+    void onlyTheOutputOfRemovedProcessesIsDeleted() {
+        try (Outputs outputs = open(1 << 20, 3)) {
+            outputs.sink("Kept.1").line("out", "x");
+            outputs.sink("removed").line("out", "x");
+            await().atMost(LONG).until(() -> Files.exists(directory.resolve("removed")));
+            outputs.deleteAllBut(() -> Optional.of(Set.of("Kept.1")));
+            await().atMost(LONG).until(() -> !Files.exists(directory.resolve("removed")));
+        }
+        OutputFiles.deleteAllBut(directory, Optional::empty);
+        assertTrue(Files.exists(directory.resolve(OutputFiles.fileName("Kept.1"))));
     }
 }

@@ -11,6 +11,7 @@ import dev.parley.coordination.health.LoopSupervisor;
 import dev.parley.coordination.health.NodeReports;
 import dev.parley.coordination.zookeeper.log.ReadIndexService;
 import dev.parley.http.api.access.EnforcementMark;
+import dev.parley.http.api.gossip.GossipNames;
 import dev.parley.http.api.gossip.GossipServices;
 import dev.parley.http.node.directory.MemberFile;
 import dev.parley.http.node.runtime.NodeEnvironment;
@@ -54,7 +55,12 @@ final class GossipParts implements AutoCloseable {
         var random = new SplittableRandom(self.incarnation().getLeastSignificantBits());
         var mesh = new Mesh(MeshConfig.of(cluster.id(), self, ambient.nanos(), random), transport);
         var groups = Groups.open(mesh, ambient.nanos(), ambient.epochMillis(), parts.part("groups"));
-        var channels = Channels.open(mesh, ambient.epochMillis(), parts.part("channels"));
+        var channels = Channels.open(
+                mesh,
+                () -> GossipNames.isUpgraded(replica),
+                ambient.nanos(),
+                ambient.epochMillis(),
+                parts.part("channels"));
         var chat = openChat(mesh, directory.resolve("chat"), ambient);
         groups.join("chat_servers", self.node(), Bytes.EMPTY);
         var members = new MemberWatch(new MemberFile(directory), replica, mesh::members);

@@ -97,7 +97,8 @@ class PeerLinksTest {
             gossip = new GossipServices(
                     mesh,
                     Groups.open(mesh, System::nanoTime, System::currentTimeMillis, parts.part("groups")),
-                    Channels.open(mesh, System::currentTimeMillis, parts.part("channels")),
+                    Channels.open(
+                            mesh, () -> true, System::nanoTime, System::currentTimeMillis, parts.part("channels")),
                     Chat.open(mesh, chat, System::nanoTime, System::currentTimeMillis));
             http = ParleyHttp.listen(
                     new HttpConfig("127.0.0.1", port, name, "test", "1", List.of()),

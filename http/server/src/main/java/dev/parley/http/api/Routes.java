@@ -19,6 +19,7 @@ import dev.parley.http.api.cluster.HookResource;
 import dev.parley.http.api.cluster.HookTestResource;
 import dev.parley.http.api.cluster.InternalResource;
 import dev.parley.http.api.cluster.LeaderResource;
+import dev.parley.http.api.cluster.LimitMeters;
 import dev.parley.http.api.cluster.LinkResource;
 import dev.parley.http.api.cluster.LoadResource;
 import dev.parley.http.api.cluster.MemberResource;
@@ -112,6 +113,7 @@ import dev.parley.http.api.watch.WatcherRegistry;
 import dev.parley.http.api.watch.WatchesResource;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.replica.Replica;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -174,6 +176,8 @@ public final class Routes implements Protocol {
         censusLoop = new CensusLoop(replica, directory, instanceReads, nanos);
         var sealer =
                 new CredentialSealer(config.sealingKeys(), node.environment().secrets());
+        var chat = new ChatService(gossip.chat(), gossip.groups(), nanos, stopping);
+        trackLimits(meters.limits(), gossip, chat);
         resources = List.of(
                 new KeyResource(longPoll),
                 new KeyListResource(new RangeDelete()),
@@ -264,10 +268,19 @@ public final class Routes implements Protocol {
                 new LinkResource(node.internal(), gossip.mesh(), access::presumeEnforced),
                 new GroupResource(gossip.groups(), nanos, stopping),
                 new ChannelResource(gossip.channels(), nanos, stopping),
-                new ChatResource(new ChatService(gossip.chat(), gossip.groups(), nanos, stopping)),
+                new ChatResource(chat),
                 new ChatPage(),
                 new ConsoleResource(),
                 new StatusResource(config, node.facts(), stopping, board));
+    }
+
+    private static void trackLimits(LimitMeters limits, GossipServices gossip, ChatService chat) {
+        limits.track(CountedLimit.CHANNELS, () -> gossip.channels().sizes().size());
+        limits.track(CountedLimit.CHANNEL_DELETIONS, gossip.channels().deletions()::count);
+        limits.track(CountedLimit.ROOMS, gossip.chat()::roomCount);
+        limits.track(CountedLimit.ROOM_DELETIONS, gossip.chat().deletions()::count);
+        limits.track(CountedLimit.GROUP_MEMBERS, gossip.groups()::ownCount);
+        limits.track(CountedLimit.CHAT_CLIENTS, chat.clients()::get);
     }
 
     @Override

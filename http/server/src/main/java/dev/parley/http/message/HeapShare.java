@@ -178,6 +178,11 @@ public final class HeapShare {
         return new Part(client);
     }
 
+    /** How many bytes are reserved through {@link #tryReserve}. */
+    public long connectionBytes() {
+        return connectionBytes.get();
+    }
+
     /** How many bytes {@link #tryReserve} grants in total. */
     public long connectionBytesMax() {
         return LongMath.saturatedAdd(connectionBudget, Math.max(0, bytesMax - NOT_LENT_BYTES));
@@ -232,7 +237,7 @@ public final class HeapShare {
     public static Problem tooManyConnections() {
         return Problem.of(
                 ProblemType.NODE_FULL,
-                "This node has reached its limit of connections and watches, which depends on its memory."
-                        + " Use another node, add nodes, or give this node more memory.");
+                "This node has reached its limit of connections and watches, which depends on its memory and on its limit"
+                        + " of open files. Use another node, or run parley doctor to see which limit to raise.");
     }
 }

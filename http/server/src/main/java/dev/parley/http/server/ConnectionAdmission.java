@@ -1,9 +1,11 @@
 package dev.parley.http.server;
 
+import dev.parley.http.api.cluster.LimitMeters;
 import dev.parley.http.etcd.EtcdFailure;
 import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.Problem;
+import dev.parley.store.data.CountedLimit;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
@@ -18,14 +20,14 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Admits only as many connections as fit into the heap. A connection reserves its memory with its first request and keeps the reservation
- * until it closes, so new clients cannot displace those that are already connected.
+ * Admits only as many connections as fit into the heap and the {@link DescriptorBudget}. A connection reserves its memory with its first
+ * request and keeps the reservation until it closes, so new clients cannot displace those that are already connected.
  *
  * <p>A full node still accepts some further connections, because a refusal has to be explained, and because other nodes, probes and
  * operators have to get through. Such a connection can make one short request, but cannot open a watch or a stream.
  */
 final class ConnectionAdmission extends Handler.Abstract.NonBlocking {
-    private static final int CONNECTIONS_MAX = 20_000;
+
     private static final int OVERFLOW_CONNECTIONS_MAX = 256;
     private static final int OVERFLOW_REQUESTS_MAX = 128;
 
@@ -50,7 +52,7 @@ final class ConnectionAdmission extends Handler.Abstract.NonBlocking {
     private final HeapShare heap;
     private final ServerErrors errors;
     private final LongSupplier nanos;
-    private final Semaphore connections = new Semaphore(CONNECTIONS_MAX);
+    private final DescriptorBudget descriptors = DescriptorBudget.ofThisProcess();
     private final Semaphore overflowRequests = new Semaphore(OVERFLOW_REQUESTS_MAX);
 
     ConnectionAdmission(DirectRouter router, HeapShare heap, ServerErrors errors, LongSupplier nanos) {
@@ -60,9 +62,20 @@ final class ConnectionAdmission extends Handler.Abstract.NonBlocking {
         this.nanos = nanos;
     }
 
+    DescriptorBudget descriptors() {
+        return descriptors;
+    }
+
+    void reportTo(LimitMeters limits) {
+        limits.track(CountedLimit.CONNECTIONS, descriptors::admitted, descriptors::connectionsMax);
+        limits.track(CountedLimit.CONNECTION_BYTES, heap::connectionBytes, heap::connectionBytesMax);
+        limits.track(CountedLimit.DESCRIPTORS, descriptors::open, descriptors::limit);
+    }
+
     /** The number of open sockets at which a port stops accepting. */
     int socketsMax() {
-        return (int) Math.min(CONNECTIONS_MAX, heap.connectionBytesMax() / REQUEST_BYTES) + OVERFLOW_CONNECTIONS_MAX;
+        return (int) Math.min(CountedLimit.CONNECTIONS.max(), heap.connectionBytesMax() / REQUEST_BYTES)
+                + OVERFLOW_CONNECTIONS_MAX;
     }
 
     @Override
@@ -102,7 +115,7 @@ final class ConnectionAdmission extends Handler.Abstract.NonBlocking {
         if (client == null || client.isAdmitted()) {
             return true;
         }
-        if (!connections.tryAcquire()) {
+        if (!descriptors.tryAdmit()) {
             return false;
         }
         Optional<Runnable> memory = heap.tryReserve(
@@ -110,9 +123,9 @@ final class ConnectionAdmission extends Handler.Abstract.NonBlocking {
         memory.ifPresentOrElse(
                 release -> client.admit(() -> {
                     release.run();
-                    connections.release();
+                    descriptors.release();
                 }),
-                connections::release);
+                descriptors::release);
         return memory.isPresent();
     }
 

@@ -8,7 +8,9 @@ import java.net.SocketOption;
 import java.net.StandardSocketOptions;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import jdk.net.ExtendedSocketOptions;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.ManagedSelector;
@@ -28,9 +30,11 @@ final class KeepAliveConnector extends ServerConnector {
     private static final int PROBES_MAX = 3;
     private static final long SILENCE_WHEN_FULL_MILLIS = 2_000;
     private static final long CHECK_HEADERS_EVERY_MILLIS = 10_000;
+    private static final Duration PAUSE_WHEN_FULL = Duration.ofMillis(10);
 
     private final Strangers strangers;
     private final HeaderTimeout headerTimeout;
+    private DescriptorBudget descriptors = DescriptorBudget.unlimited();
 
     KeepAliveConnector(Server server, Strangers strangers, ConnectionFactory... factories) {
         this(server, strangers, CHECK_HEADERS_EVERY_MILLIS, factories);
@@ -49,6 +53,21 @@ final class KeepAliveConnector extends ServerConnector {
         return Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
     }
 
+    /** Must be called before the start. */
+    void limitBy(DescriptorBudget budget) {
+        descriptors = budget;
+    }
+
+    /** Without a descriptor to spare, new clients wait in the kernel's queue. Jetty calls this method in a loop. */
+    @Override
+    public void accept(int acceptor) throws IOException {
+        if (descriptors.hasRoomForSocket()) {
+            super.accept(acceptor);
+        } else {
+            LockSupport.parkNanos(PAUSE_WHEN_FULL.toNanos());
+        }
+    }
+
     @Override
     protected void doStart() throws Exception {
         super.doStart();
@@ -59,7 +78,8 @@ final class KeepAliveConnector extends ServerConnector {
     private void lookForStrangers() {
         if (isRunning()) {
             strangers.look();
-            if (!isAccepting()) {
+            descriptors.measure();
+            if (!isAccepting() || !descriptors.hasRoomForSocket()) {
                 dismissSilentSockets();
             }
             getScheduler().schedule(this::lookForStrangers, 1, TimeUnit.SECONDS);

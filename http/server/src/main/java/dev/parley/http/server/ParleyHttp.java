@@ -95,6 +95,7 @@ public final class ParleyHttp implements AutoCloseable {
         AccessControl access = AccessControl.follow(
                 node.replica(), node.environment(), config, node.internal(), node.egress(), audit, mark);
         meters.audit(audit);
+        meters.countKeys(node.environment().nanos());
         Protocols protocols = Protocols.of(config, node, watches, meters, access);
         HostNames hosts = new HostNames(
                 config.hosts().known(),
@@ -131,12 +132,13 @@ public final class ParleyHttp implements AutoCloseable {
                 .ifPresent(tls -> handlers.add(new CertificateUsers(tls)));
         config.tls().ifPresent(tls -> handlers.add(new NodesOnly(tls, errors)));
         var admission = new ConnectionAdmission(router, heap, errors, environment.nanos());
+        admission.reportTo(meters.limits());
         handlers.addAll(List.of(admission, handler, grpc));
         Handler everything = new Everything(handlers, handler);
         config.tls().ifPresent(tls -> meters.certificate(tls::expiry, environment.epochMillis()));
         Strangers strangers = new Strangers(environment.nanos(), access::enforces);
         Javalin javalin = Javalin.create(settings -> {
-            configure(settings, config, strangers, admission.socketsMax(), everything, errors);
+            configure(settings, config, strangers, admission, everything, errors);
             new JavalinRoutes(protocols.routes(), api, writer).configure(settings);
         });
         try {
@@ -144,7 +146,7 @@ public final class ParleyHttp implements AutoCloseable {
         } catch (JavalinBindException failure) {
             throw new AddressUnavailable(config.address(), config.port(), failure);
         }
-        config.etcdPort().ifPresent(port -> listenAlso(javalin, config, strangers, admission.socketsMax(), port));
+        config.etcdPort().ifPresent(port -> listenAlso(javalin, config, strangers, admission, port));
         CountDownLatch end = new CountDownLatch(1);
         Thread.ofVirtual().name("parley-last-hour").start(() -> meters.keepLastHour(environment.epochMillis(), end));
         Thread.ofVirtual()
@@ -156,11 +158,12 @@ public final class ParleyHttp implements AutoCloseable {
     }
 
     /** Opens another port, on which everything is served as well. */
-    private static void listenAlso(Javalin javalin, HttpConfig config, Strangers strangers, int socketsMax, int port) {
+    private static void listenAlso(
+            Javalin javalin, HttpConfig config, Strangers strangers, ConnectionAdmission admission, int port) {
         Server server = javalin.jettyServer().server();
         HttpConfiguration http = new HttpConfiguration();
         configure(http);
-        ServerConnector connector = connector(server, http, config, strangers, socketsMax, port);
+        ServerConnector connector = connector(server, http, config, strangers, admission, port);
         server.addConnector(connector);
         try {
             connector.start();
@@ -175,7 +178,7 @@ public final class ParleyHttp implements AutoCloseable {
             JavalinConfig settings,
             HttpConfig config,
             Strangers strangers,
-            int socketsMax,
+            ConnectionAdmission admission,
             Handler everything,
             ServerErrors errors) {
         settings.startup.showJavalinBanner = false;
@@ -190,7 +193,7 @@ public final class ParleyHttp implements AutoCloseable {
         });
         settings.jetty.modifyHttpConfiguration(ParleyHttp::configure);
         settings.jetty.addConnector(
-                (server, http) -> connector(server, http, config, strangers, socketsMax, config.port()));
+                (server, http) -> connector(server, http, config, strangers, admission, config.port()));
     }
 
     /** The handlers of the server, in the order in which they see a request. */
@@ -236,15 +239,24 @@ public final class ParleyHttp implements AutoCloseable {
     }
 
     private static ServerConnector connector(
-            Server server, HttpConfiguration http, HttpConfig config, Strangers strangers, int socketsMax, int port) {
-        ServerConnector connector = new KeepAliveConnector(server, strangers, PortProtocols.of(http, config.tls()));
+            Server server,
+            HttpConfiguration http,
+            HttpConfig config,
+            Strangers strangers,
+            ConnectionAdmission admission,
+            int port) {
+        var connector = new KeepAliveConnector(server, strangers, PortProtocols.of(http, config.tls()));
         connector.setHost(config.address());
         connector.setPort(port);
         connector.setIdleTimeout(IDLE_MAX.toMillis());
         connector.setAcceptQueueSize(1_024);
-        var limit = new NetworkConnectionLimit(socketsMax, connector);
+        var limit = new NetworkConnectionLimit(admission.socketsMax(), connector);
         limit.setEndPointIdleTimeout(IDLE_MAX.toMillis()); // when there is no room for new ones
         connector.addBean(limit);
+        admission
+                .descriptors()
+                .addPort(() -> limit.getPendingNetworkConnectionCount() + limit.getNetworkConnectionCount());
+        connector.limitBy(admission.descriptors());
         return connector;
     }
 

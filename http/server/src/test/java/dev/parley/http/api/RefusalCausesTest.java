@@ -66,7 +66,7 @@ class RefusalCausesTest {
         HttpReply refused = server.post("/v1/chat/rooms/more/messages", "{\"text\":\"x\"}");
 
         assertEquals("limit-reached", refused.problem());
-        assertDetail("1000 chat rooms", refused);
+        assertDetail("1000 rooms", refused);
     }
 
     @Test

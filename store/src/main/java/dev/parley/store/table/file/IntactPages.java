@@ -1,6 +1,7 @@
 package dev.parley.store.table.file;
 
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
 import dev.parley.store.data.Version;
 import dev.parley.store.data.VersionCodec;
 import dev.parley.store.storage.StoreFailure;
@@ -13,7 +14,9 @@ public final class IntactPages {
     /** Receives the entries of a table in their order. */
     public interface Visitor {
 
-        default void version(Version version) {}
+        default void version(Key key, Version version) {}
+
+        default void removedCell(Bytes name) {}
 
         default void cell(Bytes name, Bytes content) {}
     }
@@ -46,6 +49,9 @@ public final class IntactPages {
         int skipped = 0;
         for (PageSearch.Found entry : entries) {
             byte[] key = entry.key();
+            if (key[0] == EncodedKeys.CELL && entry.stored().kind() == StoredValue.REMOVED) {
+                visitor.removedCell(EncodedKeys.cellName(key));
+            }
             if (key[0] == EncodedKeys.REVISION || entry.stored().kind() == StoredValue.REMOVED) {
                 continue;
             }
@@ -59,7 +65,7 @@ public final class IntactPages {
             if (key[0] == EncodedKeys.CELL) {
                 visitor.cell(EncodedKeys.cellName(key), content);
             } else {
-                visitor.version(VersionCodec.decode(EncodedKeys.revisionOf(key), content));
+                visitor.version(EncodedKeys.keyOf(key), VersionCodec.decode(EncodedKeys.revisionOf(key), content));
             }
         }
         return skipped;

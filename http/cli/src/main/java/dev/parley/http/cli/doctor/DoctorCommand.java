@@ -89,6 +89,7 @@ public final class DoctorCommand extends AskingCommand implements IExitCodeGener
         findings.addAll(SecretsCheck.of(status.path("node").asText(), this::answer));
         findings.addAll(OutgoingCallCheck.of(
                 answer("/v1/hooks?consistency=stale"), answer("/v1/access/issuers?consistency=stale")));
+        findings.addAll(CapacityCheck.of(status.path("node").asText(), this::answer));
         findings.addAll(ProcessCheck.of(this::answer));
         findings.addAll(ProtectionGapCheck.of(this::answer));
         findings.addAll(RoleOverlapCheck.of(answer("/v1/access/roles?consistency=stale")));

@@ -40,6 +40,7 @@ public final class ProcessParts implements ProcessService, AutoCloseable {
     private final Placer placer;
     private final WorkerReaper reaper;
     private final Duration shutdownTimeout;
+    private final OutputSweeper sweeper = new OutputSweeper();
     private final AtomicBoolean closed = new AtomicBoolean();
 
     private ProcessParts(
@@ -93,7 +94,9 @@ public final class ProcessParts implements ProcessService, AutoCloseable {
         agent.start(host);
         placer.start();
         reaper.start();
-        return new ProcessParts(kinds, host, agent, placer, reaper, config.shutdownTimeout());
+        var parts = new ProcessParts(kinds, host, agent, placer, reaper, config.shutdownTimeout());
+        parts.sweeper.start(replica, host);
+        return parts;
     }
 
     private static Set<String> draining(MapView view, String self, StatusBoard board) {
@@ -129,6 +132,7 @@ public final class ProcessParts implements ProcessService, AutoCloseable {
         if (!closed.compareAndSet(false, true)) {
             return;
         }
+        sweeper.close();
         agent.shutDown(shutdownTimeout);
         reaper.close();
         placer.close();

@@ -27,6 +27,7 @@ import dev.parley.store.access.Rights;
 import dev.parley.store.access.Verb;
 import dev.parley.store.command.AccessCommand;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Limits;
@@ -230,7 +231,7 @@ public final class AccessResource implements Resource {
 
     /** What can do nothing more once rights are enforced, because nobody said who made it. */
     private static void withoutUser(JsonWriter json, StateView view) {
-        Processes.list(view, "", Limits.PROCESSES_MAX)
+        Processes.list(view, "", CountedLimit.PROCESSES.ceiling())
                 .forEach(process -> withoutUser(json, view, AccessKind.PROCESS, process.name()));
         Hooks.all(view, view.position().revision())
                 .forEach(hook -> withoutUser(json, view, AccessKind.HOOK, hook.id()));

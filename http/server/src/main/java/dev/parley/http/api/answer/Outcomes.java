@@ -16,6 +16,7 @@ import dev.parley.store.command.LockCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ProcessCommand;
 import dev.parley.store.command.QuotaCommand;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.LeaseId;
 import dev.parley.store.replica.Replica.Refusal;
@@ -23,6 +24,7 @@ import dev.parley.store.replica.Replica.Result;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Turns the outcome of a command into an answer. Every status of a command is decided here. */
 public final class Outcomes {
@@ -231,9 +233,7 @@ public final class Outcomes {
                                         + " bytes. Read fewer keys in each request."),
                         "/success",
                         "must return at most " + max + " bytes");
-            case Outcome.LimitReached(String limit, long max) ->
-                Problem.of(ProblemType.LIMIT_REACHED, "The limit of " + max + " " + limit + " has been reached.")
-                        .with(json -> json.name("limit").text(limit));
+            case Outcome.LimitReached(String limit, long max) -> limitReached(limit, max);
             case Outcome.PathConflict(Key path, Key other)
             when !asked.readable().test(other) ->
                 Problem.of(
@@ -422,6 +422,21 @@ public final class Outcomes {
             case BROKEN ->
                 Problem.of(ProblemType.BROKEN, "The node has detected an internal inconsistency; see /v1/status.");
         };
+    }
+
+    public static Problem limitReached(CountedLimit limit) {
+        return limitReached(limit.text(), limit.max());
+    }
+
+    private static Problem limitReached(String limit, long max) {
+        String advice = Stream.of(CountedLimit.values())
+                .filter(counted -> counted.text().equals(limit))
+                .map(counted -> " To make room, " + counted.remedy() + ".")
+                .findFirst()
+                .orElse("");
+        return Problem.of(
+                        ProblemType.LIMIT_REACHED, "The limit of " + max + " " + limit + " has been reached." + advice)
+                .with(json -> json.name("limit").text(limit));
     }
 
     public static Problem unknown() {

@@ -39,6 +39,7 @@ public final class LoadResource implements Resource {
             json.name("total_bytes").number(space.totalBytes()).end();
         });
         meters.lastHour().writeTo(json);
+        meters.limits().writeTo(json);
         return Answer.json(200, json.end());
     }
 }

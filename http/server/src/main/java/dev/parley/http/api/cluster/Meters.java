@@ -42,6 +42,7 @@ public final class Meters {
     private final MultiGauge trimHeldBy;
     private final Replica replica;
     private final ProcessMeters processes;
+    private final LimitMeters limits;
     private final LastHour lastHour = new LastHour(new LastHour.Reading(0, 0, 0, 0, 0, 0));
 
     /** Requests that are counted together. */
@@ -117,9 +118,20 @@ public final class Meters {
                 .description("Set to 1 for each lagging node that prevents the log from being trimmed.")
                 .register(registry);
         processes = new ProcessMeters(registry, replica);
+        limits = new LimitMeters(registry, replica);
+        bytes("parley.tables", "Size in bytes of this node's tables.", () -> (double) facts.tableBytes());
         DiskMeters.register(registry, facts);
         new JvmMemoryMetrics().bindTo(registry);
         new JvmThreadMetrics().bindTo(registry);
+    }
+
+    public LimitMeters limits() {
+        return limits;
+    }
+
+    /** Adds the number of keys to the metrics. */
+    public void countKeys(LongSupplier nanos) {
+        gauge("parley.keys", "Number of keys in the key-value store.", new KeyCounter(replica, nanos)::keys);
     }
 
     /** From now on also tells how long the certificate of this node is valid. */
@@ -192,6 +204,7 @@ public final class Meters {
                 .toList();
         trimHeldBy.register(rows, true);
         processes.refresh();
+        limits.refresh();
         // On a virtual thread Java's BufferedWriter copies all it holds for each character, 17 MB for one answer.
         return CompletableFuture.supplyAsync(registry::scrape).join();
     }

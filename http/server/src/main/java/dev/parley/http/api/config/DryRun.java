@@ -98,7 +98,10 @@ public record DryRun(ConfigChanges changes, ApiRequest request) {
             throw Outcomes.refusal(Replica.Refusal.UPGRADE_UNFINISHED);
         }
         changes.requireValid(request.caller(), change);
-        if (change.refusal(new WithoutRollouts(read.view(), aborted), read.revision())
+        if (change.refusal(
+                                new WithoutRollouts(read.view(), aborted),
+                                read.revision(),
+                                request.caller().user())
                         .orElse(null)
                 instanceof Outcome.Refused why) {
             throw Outcomes.problem(why, read.revision(), ConfigChanges.asked(request.caller(), change.command()));

@@ -3,6 +3,7 @@ package dev.parley.http.api.gossip;
 import dev.parley.coordination.gossip.channel.ChannelMessage;
 import dev.parley.coordination.gossip.channel.Channels;
 import dev.parley.coordination.gossip.channel.Position;
+import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.poll.EventWriter;
 import dev.parley.http.api.route.ApiRequest;
@@ -15,13 +16,15 @@ import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
-import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.Request;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.http.message.Times;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Claimant;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Limits;
+import io.javalin.http.Context;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
@@ -45,20 +48,44 @@ public final class ChannelResource implements Resource {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.local("/v1/channels/<id>/messages", RouteRights.named(AccessKind.CHANNEL), AuditClass.DATA)
-                .withEvents()
-                .direct("POST", "publish a message on the channel <id>", this::publish)
-                .direct("GET", "read the channel <id>", this::get));
+        return List.of(
+                Route.local("/v1/channels", RouteRights.some(AccessKind.CHANNEL), AuditClass.DATA)
+                        .get("list the channels", this::list),
+                Route.local("/v1/channels/<id>", RouteRights.named(AccessKind.CHANNEL), AuditClass.DATA)
+                        .delete("delete the channel <id>", ctx -> GossipNames.delete(ctx, channels.deletions())),
+                Route.local("/v1/channels/<id>/messages", RouteRights.named(AccessKind.CHANNEL), AuditClass.DATA)
+                        .withEvents()
+                        .direct("POST", "publish a message on the channel <id>", this::publish)
+                        .direct("GET", "read the channel <id>", this::get));
+    }
+
+    private Answer list(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        request.params(List.of());
+        JsonWriter json = new JsonWriter(1 << 10);
+        json.object().name("channels").array();
+        channels.sizes().forEach((name, size) -> {
+            if (request.caller().sees(AccessKind.CHANNEL, name)) {
+                json.object()
+                        .name("channel")
+                        .text(name)
+                        .name("messages")
+                        .number(size)
+                        .end();
+            }
+        });
+        request.caller().markFiltered(json.endArray(), AccessKind.CHANNEL);
+        return Answer.json(200, json.end());
     }
 
     private Answer publish(ApiRequest request, String rest) {
         String topic = ResourceNames.ofPath(rest);
         request.params(List.of());
         Bytes data = JsonObject.data(request, Channels.DATA_BYTES_MAX);
-        ChannelMessage message = channels.publish(topic, data)
-                .orElseThrow(() -> Problem.of(
-                        ProblemType.LIMIT_REACHED,
-                        "The limit of " + Channels.TOPICS_MAX + " topics has been reached."));
+        Claimant creator =
+                channels.exists(topic) ? Claimant.ANONYMOUS : GossipNames.claimant(request.replica(), request.caller());
+        ChannelMessage message =
+                channels.publish(topic, data, creator).orElseThrow(() -> Outcomes.limitReached(CountedLimit.CHANNELS));
         JsonWriter json = new JsonWriter(96);
         return Answer.json(202, json.object().name("id").text(message.id()).end());
     }

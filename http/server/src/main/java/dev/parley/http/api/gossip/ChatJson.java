@@ -2,8 +2,6 @@ package dev.parley.http.api.gossip;
 
 import dev.parley.coordination.gossip.chat.Chat;
 import dev.parley.http.message.JsonWriter;
-import dev.parley.http.message.Problem;
-import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.Times;
 import dev.parley.store.chat.ChatMessage;
 import java.util.List;
@@ -47,10 +45,5 @@ final class ChatJson {
         json.object().name("type").text(type);
         content.accept(json);
         return new String(json.end().toBytes(), java.nio.charset.StandardCharsets.UTF_8);
-    }
-
-    static Problem tooManyRooms(int max) {
-        return Problem.of(ProblemType.LIMIT_REACHED, "The limit of " + max + " chat rooms has been reached.")
-                .with(json -> json.name("limit").text("rooms"));
     }
 }

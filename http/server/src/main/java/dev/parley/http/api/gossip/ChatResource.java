@@ -3,6 +3,7 @@ package dev.parley.http.api.gossip;
 import dev.parley.coordination.gossip.chat.Chat;
 import dev.parley.coordination.gossip.chat.Chat.Reading;
 import dev.parley.coordination.gossip.chat.ChatPosition;
+import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.poll.EventWriter;
 import dev.parley.http.api.route.ApiRequest;
@@ -19,7 +20,11 @@ import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.http.message.Times;
 import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
 import dev.parley.store.chat.ChatMessage;
+import dev.parley.store.data.Claimant;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Limits;
 import io.javalin.http.Context;
 import java.io.IOException;
@@ -27,6 +32,7 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** {@code /v1/chat/rooms}: chat over plain HTTP, and the door to its WebSocket. */
 public final class ChatResource implements Resource {
@@ -52,6 +58,13 @@ public final class ChatResource implements Resource {
         return List.of(
                 Route.local("/v1/chat/rooms", RouteRights.some(AccessKind.CHAT), AuditClass.DATA)
                         .get("list the chat rooms", this::rooms),
+                // Everybody who chats may write, which must not be enough to erase what the others wrote.
+                Route.local(
+                                "/v1/chat/rooms/<id>",
+                                RouteRights.of((request, room) ->
+                                        List.of(Need.of(Verb.MANAGE, AccessKind.CHAT, ResourceNames.ofPath(room)))),
+                                AuditClass.CONTROL)
+                        .delete("delete the chat room <id>", ctx -> GossipNames.delete(ctx, chat.deletions())),
                 Route.local("/v1/chat/rooms/<id>/messages", RouteRights.named(AccessKind.CHAT), AuditClass.DATA)
                         .get("read the chat room <id>", this::messages)
                         .post("post in the chat room <id>", this::post),
@@ -66,11 +79,11 @@ public final class ChatResource implements Resource {
 
     private Answer rooms(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
-        request.params(List.of());
+        List<Chat.RoomInfo> rooms = request.params(List.of("all")).flag("all") ? chat.allRooms() : chat.rooms();
         JsonWriter json = new JsonWriter(1 << 10);
         json.object().name("rooms").array();
         Caller caller = request.caller();
-        chat.rooms().stream()
+        rooms.stream()
                 .filter(info -> caller.sees(AccessKind.CHAT, info.room()))
                 .forEach(info -> ChatJson.room(json, info));
         caller.markFiltered(json.endArray(), AccessKind.CHAT);
@@ -127,7 +140,8 @@ public final class ChatResource implements Resource {
         Chat.Acks acks = acks(params);
         Duration timeout = params.timeout();
         Said said = JsonObject.read(request, request.body(BODY_BYTES_MAX), Said::of);
-        return switch (chat.post(room, said.user(), said.text(), acks, timeout, new Chat.Origin())) {
+        Supplier<Claimant> creator = () -> GossipNames.claimant(request.replica(), request.caller());
+        return switch (chat.post(room, said.user(), said.text(), acks, timeout, new Chat.Origin(), creator)) {
             case Chat.Result.Posted(ChatMessage message, int durableOn) -> {
                 JsonWriter json = new JsonWriter(512);
                 json.object();
@@ -135,7 +149,7 @@ public final class ChatResource implements Resource {
                 json.name("durable_on").number(durableOn);
                 yield Answer.json(201, json.end()).header("Location", "/v1/chat/rooms/" + room + "/messages");
             }
-            case Chat.Result.TooManyRooms(int max) -> throw ChatJson.tooManyRooms(max);
+            case Chat.Result.TooManyRooms() -> throw Outcomes.limitReached(CountedLimit.ROOMS);
             case Chat.Result.Refused(String why) -> throw Problem.of(ProblemType.QUEUE_FULL, why + ".");
             case Chat.Result.Unknown unknown ->
                 throw Problem.of(
@@ -178,7 +192,9 @@ public final class ChatResource implements Resource {
         ChatMessage.ruleBrokenByUser(user).ifPresent(rule -> {
             throw Problem.parameter("user", rule);
         });
-        return Answer.socket(request, new ChatSocket(desk, request.caller(), room, user, after(params), request.id()));
+        return Answer.socket(
+                request,
+                new ChatSocket(desk, request.replica(), request.caller(), room, user, after(params), request.id()));
     }
 
     private Answer events(ApiRequest request, String rest) {

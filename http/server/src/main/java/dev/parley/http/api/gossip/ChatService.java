@@ -5,6 +5,7 @@ import dev.parley.coordination.gossip.group.GroupEvent;
 import dev.parley.coordination.gossip.group.GroupMember;
 import dev.parley.coordination.gossip.group.Groups;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.CountedLimit;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -15,7 +16,7 @@ import java.util.function.LongSupplier;
 public record ChatService(
         Chat chat, Groups groups, LongSupplier nanos, BooleanSupplier stopping, AtomicInteger clients) {
     /** Of WebSocket clients of one node. */
-    static final int CLIENTS_MAX = 5_000;
+    static final int CLIENTS_MAX = CountedLimit.CHAT_CLIENTS.max();
 
     private static final String CLIENTS = "chat_clients";
 

@@ -4,6 +4,7 @@ import dev.parley.coordination.gossip.chat.Chat;
 import dev.parley.coordination.gossip.chat.ChatPosition;
 import dev.parley.coordination.gossip.group.GroupEvent;
 import dev.parley.coordination.gossip.group.GroupMember;
+import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
@@ -14,6 +15,8 @@ import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.chat.ChatMessage;
+import dev.parley.store.data.CountedLimit;
+import dev.parley.store.replica.Replica;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +46,7 @@ final class ChatSocket implements WebSocketHandler {
     private static final int TOO_FAST = 4029;
 
     private final ChatService desk;
+    private final Replica replica;
     private final Caller caller;
     private final String room;
     private final String user;
@@ -61,9 +65,16 @@ final class ChatSocket implements WebSocketHandler {
 
     /** @param requestId of the handshake */
     ChatSocket(
-            ChatService desk, Caller caller, String room, String user, Optional<ChatPosition> after, String requestId) {
+            ChatService desk,
+            Replica replica,
+            Caller caller,
+            String room,
+            String user,
+            Optional<ChatPosition> after,
+            String requestId) {
         this.requestId = requestId;
         this.desk = desk;
+        this.replica = replica;
         this.caller = caller;
         this.room = room;
         this.user = user;
@@ -214,7 +225,15 @@ final class ChatSocket implements WebSocketHandler {
 
     private void post(ChatFrame frame) {
         posting = true;
-        Chat.Result result = desk.chat().post(room, user, frame.text(), Chat.Acks.ONE_PEER, POST_WITHIN, origin);
+        Chat.Result result = desk.chat()
+                .post(
+                        room,
+                        user,
+                        frame.text(),
+                        Chat.Acks.ONE_PEER,
+                        POST_WITHIN,
+                        origin,
+                        () -> GossipNames.claimant(replica, caller));
         switch (result) {
             case Chat.Result.Posted(ChatMessage message, int durableOn) ->
                 note(ChatJson.frame("ack", json -> {
@@ -223,7 +242,7 @@ final class ChatSocket implements WebSocketHandler {
                     json.name("stamp").number(message.id().stamp());
                     json.name("durable_on").number(durableOn);
                 }));
-            case Chat.Result.TooManyRooms(int max) -> error(ChatJson.tooManyRooms(max), frame.clientId());
+            case Chat.Result.TooManyRooms() -> error(Outcomes.limitReached(CountedLimit.ROOMS), frame.clientId());
             case Chat.Result.Refused(String why) -> throw new WebSocketClosing(WebSocketClosing.OVERLOADED, why);
             case Chat.Result.Unknown unknown ->
                 error(

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
+import dev.parley.store.data.CountedLimit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,5 +105,31 @@ final class MetricsResourceTest {
                 .results()
                 .map(found -> found.group(1))
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    @Test
+    void everyCountedLimitHasGaugesAndIsDocumented() throws IOException {
+        server.post("/v1/channels/a/messages", "{\"data\":1}");
+        server.put("/v1/locks/a/guards/b", "{\"prefix\":\"guarded/\"}");
+        String scrape = server.get("/metrics").body();
+        String manual = Files.readString(Path.of("../../docs/reference/limits.md"));
+        for (CountedLimit limit : CountedLimit.values()) {
+            String label = "{limit=\"" + limit.text() + "\"}";
+            assertTrue(value(scrape, "parley_limit_used" + label) < value(scrape, "parley_limit_max" + label), label);
+            assertTrue(manual.contains("`" + limit.text() + "`"), label);
+        }
+        assertEquals(1, value(scrape, "parley_limit_used{limit=\"channels\"}"));
+        assertEquals(1, value(scrape, "parley_limit_used{limit=\"guards\"}"));
+        assertTrue(value(scrape, "parley_limit_used{limit=\"connections\"}") >= 1);
+    }
+
+    @Test
+    void theNumberOfKeysFollowsTheStore() {
+        var counter = new KeyCounter(server.node().replica(), () -> 0);
+        server.post("/v1/bulk", "{\"put\":{\"key\":\"counted\",\"value\":\"\"}}");
+        int keys = server.get("/v1/kv?count_only=true").json().path("count").asInt();
+        await().until(() -> counter.keys() == keys);
+        server.delete("/v1/kv/counted");
+        await().until(() -> counter.keys() == keys - 1);
     }
 }

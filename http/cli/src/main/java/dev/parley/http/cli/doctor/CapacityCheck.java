@@ -1,0 +1,55 @@
+package dev.parley.http.cli.doctor;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Warns of limits that are nearly used up. The nodes name their limits and the remedies, so this check needs no list of its own. */
+final class CapacityCheck {
+    /** The alert ParleyLimitNear has the same threshold. */
+    private static final int WARNING_PERCENT = 80;
+
+    /** The kernel's default hard limit, which is less than the connections that fit into the smallest heap. */
+    private static final int FEW_DESCRIPTORS = 4_096;
+
+    private CapacityCheck() {}
+
+    /** @param get returns the response to a path, or the problem with which it was refused */
+    static List<Diagnosis> of(String ownNode, Function<String, JsonNode> get) {
+        List<Diagnosis> findings = new ArrayList<>();
+        for (JsonNode usage : get.apply("/v1/load").path("limits")) {
+            check(isOfNode(usage) ? "node " + ownNode : "the cluster", usage).ifPresent(findings::add);
+        }
+        for (JsonNode member : get.apply("/v1/health").path("nodes")) {
+            String node = member.path("id").asText();
+            if (!node.equals(ownNode) && member.path("state").asText().equals("ready")) {
+                get.apply("/v1/members/" + node + "/load")
+                        .path("limits")
+                        .valueStream()
+                        .filter(CapacityCheck::isOfNode)
+                        .forEach(usage -> check("node " + node, usage).ifPresent(findings::add));
+            }
+        }
+        return findings;
+    }
+
+    private static boolean isOfNode(JsonNode usage) {
+        return usage.path("scope").asText().equals("node");
+    }
+
+    private static Optional<Diagnosis> check(String subject, JsonNode usage) {
+        String limit = usage.path("limit").asText();
+        long used = usage.path("used").asLong();
+        long max = usage.path("max").asLong();
+        String remedy = usage.path("remedy").asText();
+        if (used * 100 >= max * WARNING_PERCENT) {
+            return Optional.of(Diagnosis.warning(subject + " uses " + used + " of " + max + " " + limit, remedy));
+        }
+        return limit.equals("descriptors") && max <= FEW_DESCRIPTORS
+                ? Optional.of(Diagnosis.warning(
+                        subject + " may open only " + max + " files, which limits its connections", remedy))
+                : Optional.empty();
+    }
+}

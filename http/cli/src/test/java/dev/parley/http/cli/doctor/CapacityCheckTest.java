@@ -1,0 +1,40 @@
+package dev.parley.http.cli.doctor;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class CapacityCheckTest {
+    private static void add(ObjectNode load, String limit, String scope, int used, int max) {
+        load.withArrayProperty("limits")
+                .addObject()
+                .put("limit", limit)
+                .put("scope", scope)
+                .put("used", used)
+                .put("max", max);
+    }
+
+    @Test
+    void limitsOfTheClusterAreReportedOnceAndThoseOfNodesForEachNode() {
+        ObjectNode response = JsonNodeFactory.instance.objectNode();
+        List.of("n1", "n2").forEach(node -> response.withArrayProperty("nodes")
+                .addObject()
+                .put("id", node)
+                .put("state", "ready"));
+        add(response, "hooks", "cluster", 79, 100);
+        add(response, "rollouts", "cluster", 80, 100);
+        add(response, "descriptors", "node", 90, 1_024);
+
+        assertEquals(
+                List.of(
+                        "the cluster uses 80 of 100 rollouts",
+                        "node n1 may open only 1024 files, which limits its connections",
+                        "node n2 may open only 1024 files, which limits its connections"),
+                CapacityCheck.of("n1", path -> response).stream()
+                        .map(Diagnosis::what)
+                        .toList());
+    }
+}

@@ -1,0 +1,92 @@
+package dev.parley.http.api.cluster;
+
+import dev.parley.http.message.JsonWriter;
+import dev.parley.store.data.CountedLimit;
+import dev.parley.store.replica.LeaseAdmission;
+import dev.parley.store.replica.Replica;
+import dev.parley.store.view.LimitCheck;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Measures how much of each {@link CountedLimit} is used, for the metrics and for {@code parley doctor}. Thread-safe. */
+public final class LimitMeters {
+    private static final Logger LOG = LoggerFactory.getLogger(LimitMeters.class);
+
+    private record Usage(long used, long max) {}
+
+    private final Replica replica;
+    private final Map<CountedLimit, Supplier<Usage>> tracked = new ConcurrentHashMap<>();
+    private volatile Map<CountedLimit, Usage> scraped = Map.of();
+
+    LimitMeters(MeterRegistry registry, Replica replica) {
+        this.replica = replica;
+        for (CountedLimit limit : CountedLimit.values()) {
+            Gauge.builder("parley.limit.used", () -> scraped(limit, Usage::used))
+                    .description("How much of each limit is in use.")
+                    .tag("limit", limit.text())
+                    .register(registry);
+            Gauge.builder("parley.limit.max", () -> scraped(limit, Usage::max))
+                    .description("The maximum of each limit, without its reserve.")
+                    .tag("limit", limit.text())
+                    .register(registry);
+        }
+    }
+
+    /** Adds a limit whose items are not part of the replicated state. */
+    public void track(CountedLimit limit, LongSupplier used) {
+        track(limit, used, limit::max);
+    }
+
+    /** Adds a limit whose maximum depends on this node's resources. */
+    public void track(CountedLimit limit, LongSupplier used, LongSupplier max) {
+        tracked.put(limit, () -> new Usage(used.getAsLong(), max.getAsLong()));
+    }
+
+    /** Measures once for all gauges of a scrape. */
+    void refresh() {
+        scraped = measure();
+    }
+
+    private double scraped(CountedLimit limit, ToDoubleFunction<Usage> part) {
+        Usage usage = scraped.get(limit);
+        return usage == null ? Double.NaN : part.applyAsDouble(usage);
+    }
+
+    void writeTo(JsonWriter json) {
+        json.name("limits").array();
+        measure().forEach((limit, usage) -> {
+            json.object().name("limit").text(limit.text());
+            json.name("scope").text(limit.scope().name().toLowerCase(Locale.ROOT));
+            json.name("used").number(usage.used()).name("max").number(usage.max());
+            json.name("remedy").text(limit.remedy()).end();
+        });
+        json.endArray();
+    }
+
+    /** Leaves out the limits of the replicated state while this node cannot read that state. */
+    private Map<CountedLimit, Usage> measure() {
+        Map<CountedLimit, Usage> all = new EnumMap<>(CountedLimit.class);
+        tracked.forEach((limit, usage) -> all.put(limit, usage.get()));
+        replica.view().ifPresent(view -> {
+            try (view) {
+                var check = new LimitCheck(view, view.position().revision());
+                for (CountedLimit limit : CountedLimit.values()) {
+                    long max = limit == CountedLimit.LEASES ? LeaseAdmission.leasesMax() : limit.max();
+                    check.used(limit).ifPresent(used -> all.put(limit, new Usage(used, max)));
+                }
+            } catch (RuntimeException unreadable) {
+                LOG.atWarn().setCause(unreadable).log("could not measure the cluster's limits");
+            }
+        });
+        return all;
+    }
+}
