@@ -28,7 +28,7 @@ final class DepartureCheck {
      */
     Optional<StageDecision> decide(List<Census.Group> parts, Predicate<Census.Candidate> isEligible) {
         List<Census.Group> affected = parts.stream()
-                .filter(part -> !evidence.of(part).stays().departures().isEmpty())
+                .filter(part -> evidence.of(part).stays().hasDepartures())
                 .toList();
         List<Census.Group> unsteady =
                 affected.stream().filter(this::keepsLosingCanaries).toList();

@@ -114,6 +114,10 @@ final class GroupEvidence {
         return time.missingMillis(requiredMillis);
     }
 
+    long missingSuccessorMillis() {
+        return hasLiveClient() ? stays.missingSuccessorMillis() : 0;
+    }
+
     long missingCanaryMillis() {
         return time.missingCanaryMillis();
     }

@@ -132,11 +132,15 @@ public final class StageJudge {
         return decision;
     }
 
-    /** A person can accept a target whose instances never stay, once the stage has paused for them. */
+    /**
+     * A departure may be a crash, so like a rejection it matters in any environment. A person can accept a target whose instances never
+     * stay, once the stage has paused for them.
+     */
     private List<Census.Group> neededParts(TargetRules rules) {
         boolean hasPaused = PauseCause.DEPARTURES.isExcused(view, rollout);
         return census.parts().stream()
-                .filter(part -> rules.needsCanary(part.target()))
+                .filter(part -> rules.needsCanary(part.target())
+                        || evidence.of(part).stays().hasDepartures())
                 .filter(part -> !(hasPaused
                         && marks.accepted().containsKey(part.target().name())))
                 .toList();
@@ -230,7 +234,7 @@ public final class StageJudge {
                         .map(QueryCoverage::missingMillis)
                         .orElse(0L));
         for (Census.Group part : neededParts(rules)) {
-            missing = Math.max(missing, evidence.of(part).stays().missingSuccessorMillis());
+            missing = Math.max(missing, evidence.of(part).missingSuccessorMillis());
         }
         return missing > 0 ? Optional.of(new Extend(missing, Collections.emptySortedMap())) : Optional.empty();
     }

@@ -26,6 +26,11 @@ final class Stays implements TrialTime {
         long lifeMillis() {
             return Math.max(session.stayMillis(), session.heardAge() - session.begunAge());
         }
+
+        /** A crashed worker may have been young, so its life does not show how long the value takes to fail. */
+        boolean isOutlivedBy(long stayMillis) {
+            return stayMillis > lifeMillis() && !(session.isWorker() && session.mayHaveCrashed());
+        }
     }
 
     private final Terms terms;
@@ -81,9 +86,13 @@ final class Stays implements TrialTime {
         return missingMillis(terms.canaryMillis());
     }
 
-    /** How much longer a successor must stay after what may have been a crash, even in a target that was tried before. */
+    /** How much longer a successor must stay after a departure, even in a target that was tried before. */
     long missingSuccessorMillis() {
-        return mayHaveCrashed() ? missingMillis(terms.stayMillis()) : 0;
+        return hasDepartures() ? missingMillis(mayHaveCrashed() ? terms.stayMillis() : terms.canaryMillis()) : 0;
+    }
+
+    boolean hasDepartures() {
+        return !departures.isEmpty();
     }
 
     @Override
@@ -129,6 +138,6 @@ final class Stays implements TrialTime {
     boolean keepLeaving(boolean othersStay) {
         return departuresInARow() >= (othersStay ? 1 : 2) * DEPARTURES_IN_A_ROW_MAX
                 && !hasLasted(terms.stayMillis())
-                && departures.stream().anyMatch(departure -> departure.lifeMillis() >= longestRunningMillis);
+                && !departures.stream().allMatch(departure -> departure.isOutlivedBy(longestRunningMillis));
     }
 }

@@ -190,8 +190,13 @@ final class TrialHandler {
                 .collect(Collectors.toCollection(ArrayList::new));
         if (sessions.size() == Limits.TRIAL_SESSIONS_MAX) {
             // The oldest open sessions stay, or a fast crash loop would evict each one before its deadline.
+            // Recycled workers must not push out the few that may have crashed.
+            boolean isMostlyOrderly =
+                    sessions.stream().filter(TrialSession::isOrderly).count() > sessions.size() / 2;
             sessions.remove(sessions.stream()
-                    .filter(session -> session.status().isFinal())
+                    .filter(session -> isMostlyOrderly
+                            ? session.isOrderly()
+                            : session.status().isFinal())
                     .findFirst()
                     .orElse(sessions.getLast()));
         }

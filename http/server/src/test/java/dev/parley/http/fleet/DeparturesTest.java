@@ -236,6 +236,17 @@ final class DeparturesTest {
     }
 
     @Test
+    void rareCrashesAmongManyRecycledWorkersPauseTheStage() {
+        Program worker = start("web", "", start("web").identity.session());
+        begin(0, ONE);
+        for (int second = 1; second < 300; second++) {
+            worker = restart(worker, second % 40 != 0);
+            after(1);
+        }
+        assertEquals("DEPARTURES", after(0));
+    }
+
+    @Test
     void aFailureCountsAfterTheGoodbye() {
         begin(1, ONE);
         Program canary = live.getFirst();

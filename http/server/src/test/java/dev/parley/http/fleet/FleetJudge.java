@@ -112,6 +112,9 @@ final class FleetJudge {
     void ended(SimulatedChange change, Rollout rollout) {
         change.isJudged = true;
         outcomes.merge((change.hasFailed ? "bad " : "good ") + rollout.state(), 1, Integer::sum);
+        if (change.hasFailed && rollout.state() == Rollout.State.FINISHED && change.continued > 0) {
+            outcomes.merge("bad FINISHED after continue", 1, Integer::sum);
+        }
         if (!hasAnyFailure()) {
             String cause = PauseCause.of(fleet.cluster.map, rollout)
                     .map(known -> " " + known.text())
@@ -146,6 +149,10 @@ final class FleetJudge {
         for (Target target : altered) {
             if (!concernsProtection || isProtected(change, target)) {
                 SimulatedChange.SECTIONS.forEach(section -> requireStay(change, target, section, required));
+            } else if (change.continued == 0
+                    && change.firstFailureByTarget.getOrDefault(target, Integer.MAX_VALUE) < change.dueAt
+                    && change.failure == SimulatedChange.Failure.SAYS_LEAVING) {
+                requireStay(change, target, change.badSection, required);
             }
             if (change.secondsRunBy(target) >= required || (concernsProtection && !isProtected(change, target))) {
                 continue;

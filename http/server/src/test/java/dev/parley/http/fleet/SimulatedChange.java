@@ -46,7 +46,7 @@ final class SimulatedChange {
     /** The service that cannot run the value; empty if none can. */
     private final String victim;
 
-    private final String badSection;
+    final String badSection;
 
     private final Map<String, String> stored;
 
@@ -58,6 +58,8 @@ final class SimulatedChange {
 
     /** Whether the health query passed, for each second in which it was evaluated. */
     final NavigableMap<Integer, Boolean> evaluations = new TreeMap<>();
+
+    final Map<Target, Integer> firstFailureByTarget = new HashMap<>();
 
     boolean hasFailed;
     /** Whether an instance has left the value in an orderly way without being able to say so. */

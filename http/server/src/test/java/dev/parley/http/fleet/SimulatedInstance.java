@@ -171,6 +171,7 @@ final class SimulatedInstance {
                 if (change.harms(this) && now - startedAt >= limit && !change.isJudged) {
                     change.firstFailureAt = Math.min(change.firstFailureAt, now);
                     change.hasFailed = true;
+                    change.firstFailureByTarget.putIfAbsent(target, now);
                     changes.forEach(other -> other.wasNewAtFailure |= runs(other)
                             && (running.isEmpty() || !SimulatedChange.VALUE.equals(working.get(other.key))));
                     fail(change.failure, now);
@@ -195,7 +196,13 @@ final class SimulatedInstance {
         switch (how) {
             case KILLED -> restart(now);
             case SAYS_LEAVING -> owesGoodbye = true;
-            case HANGS -> hangs = true;
+            case HANGS -> {
+                hangs = true;
+                // A parent that kept polling could not be told from an idle service, which may pass a stage.
+                if (parent != null) {
+                    parent.fail(how, now);
+                }
+            }
             default -> verdict = Verdict.REJECTED;
         }
         mustPoll = true;
