@@ -1,7 +1,9 @@
 package parley
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"strings"
 	"sync/atomic"
 )
@@ -16,7 +18,7 @@ type App[T any] struct {
 	Profiles []string // later ones win; the default is the profile "default"
 
 	// Apply puts a value into use, or rejects it by returning an error. It gets the first value before Bind returns,
-	// and each different one later, one at a time. Optional.
+	// and each different one later, one at a time. After an error, it gets the stable value again. Optional.
 	Apply func(T) error
 
 	// HealthCheck runs every two seconds while the program has the value of an unfinished roll-out, and has five
@@ -33,6 +35,7 @@ type Binding[T any] struct {
 	value  atomic.Pointer[T]
 	cancel context.CancelFunc
 	closed chan struct{}
+	ending atomic.Pointer[ending]
 }
 
 // Bind reads the configuration of an application with its secrets, and follows its changes. It reports on each change,
@@ -64,7 +67,7 @@ func Bind[T any](ctx context.Context, c *Client, app App[T]) (*Binding[T], error
 	startCtx, endStart := c.begin(ctx)
 	defer endStart()
 	if err := f.start(startCtx, c.timeout); err != nil {
-		f.leave()
+		f.leave(ending{orderly: errors.Is(ctx.Err(), context.Canceled)})
 		end()
 		return nil, err
 	}
@@ -72,7 +75,7 @@ func Bind[T any](ctx context.Context, c *Client, app App[T]) (*Binding[T], error
 		defer close(b.closed)
 		defer end()
 		f.follow(task)
-		f.leave()
+		f.leave(*cmp.Or(b.ending.Load(), c.ending.Load(), &ending{}))
 	}()
 	return b, nil
 }
@@ -81,10 +84,11 @@ func Bind[T any](ctx context.Context, c *Client, app App[T]) (*Binding[T], error
 // them.
 func (b *Binding[T]) Get() T { return *b.value.Load() }
 
-// Close ends the updates, and tells the cluster that this is an orderly stop. If a program ends during a roll-out
-// without closing its binding or client, its next start counts as a rejection. Close fails only if a callback is still
-// running after ten seconds.
+// Close ends the updates, and tells the cluster that this instance leaves, as [Client.Close] does. If a program ends
+// during a roll-out without closing its binding or client, its next start counts as a rejection. Close fails only if a
+// callback is still running after ten seconds.
 func (b *Binding[T]) Close() error {
+	b.ending.CompareAndSwap(nil, ending{}.unlessPanicking())
 	b.cancel()
 	return awaitClosed(b.closed)
 }

@@ -207,6 +207,35 @@ func TestSlowApplyKeepsTheInstanceAlive(t *testing.T) {
 	contains(t, &node.polls, "trying v2")
 }
 
+func TestClosingReportsWhatItKnowsOfTheEnding(t *testing.T) {
+	t.Parallel()
+	for name, test := range map[string]struct {
+		end     func(*Client)
+		header  string
+		rejects bool
+	}{
+		"unknown":   {func(c *Client) { c.Close() }, "", false},
+		"cancelled": {func(c *Client) { c.CloseWithError(context.Canceled) }, "orderly", false},
+		"error":     {func(c *Client) { c.CloseWithError(io.EOF) }, "", true},
+		"panic":     {func(c *Client) { defer c.CloseWithError(nil); panic("no pool") }, "", true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			node, header := newConfigNode(""), &record{}
+			node.rollOut("v2", `{"db.pool":50}`)
+			client := connect(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
+				io.WriteString(header, r.Header.Get("Parley-Ending"))
+				node.ServeHTTP(w, r)
+			}))
+			_, err := Bind(ctx, client, orders())
+			is(t, err, nil)
+			err = recovering(func() error { test.end(client); return nil })
+			equal(t, err != nil, name == "panic")
+			equal(t, header.String(), test.header)
+			equal(t, strings.Contains(node.polls.String(), "rejected v2"), test.rejects)
+		})
+	}
+}
+
 func TestCacheIsPrivateAndHasOnlyStableValues(t *testing.T) {
 	t.Parallel()
 	node, app := newConfigNode(`{"db.pool":20}`), cachedOrders(t)

@@ -10,6 +10,7 @@ import (
 	"errors"
 	"log/slog"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -28,6 +29,7 @@ type Client struct {
 	cancel context.CancelCauseFunc
 	mu     sync.Mutex // orders the start of a task before or after Close
 	tasks  sync.WaitGroup
+	ending atomic.Pointer[ending] // from the first call that closed the client
 }
 
 // New checks the settings and their files, and returns a client. It does not contact the cluster.
@@ -43,7 +45,17 @@ func New(settings Settings) (*Client, error) {
 
 // Close cancels all calls, closes the bindings and watches, releases the locks, and waits until their goroutines have
 // ended. It fails only if a callback of the program is still running after ten seconds.
-func (c *Client) Close() error {
+//
+// A deferred Close that runs during a panic rejects the roll-outs whose values the program has. Otherwise Close does not
+// know why the program ends, so prefer [Client.CloseWithError].
+func (c *Client) Close() error { return c.close(ending{}) }
+
+// CloseWithError is like [Client.Close], and also tells roll-outs why the program ends. Nil and [context.Canceled] mean
+// an orderly stop. Any other error rejects the roll-outs whose values the program has.
+func (c *Client) CloseWithError(err error) error { return c.close(endingWith(err)) }
+
+func (c *Client) close(e ending) error {
+	c.ending.CompareAndSwap(nil, e.unlessPanicking())
 	c.mu.Lock()
 	c.cancel(ErrClosed)
 	c.mu.Unlock()

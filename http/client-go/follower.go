@@ -19,6 +19,9 @@ const (
 	pollSpacing     = 500 * time.Millisecond // prevents a busy loop if a proxy answers a long poll at once
 	reportTimeout   = 8 * time.Second        // for a last report that a roll-out depends on
 	farewellTimeout = 500 * time.Millisecond // for one that only updates the list of instances
+	slowApply       = 30 * time.Second       // after which Apply is reported as hanging
+	retryDelayMin   = 2 * time.Second        // after Apply has failed
+	retryDelayMax   = 5 * time.Minute
 )
 
 var errVanished = errors.New("the application has no entries any more")
@@ -39,6 +42,10 @@ type follower[T any] struct {
 	dirty     bool       // Apply has failed, perhaps halfway, so even an unchanged value must be applied again
 	denied    bool       // the cache was removed because a node denied access
 	checking  chan error // the result of a health check that has not returned yet
+
+	mustRetry  bool // newest is stable, and Apply has failed on it
+	retryDelay time.Duration
+	retryAt    time.Time
 }
 
 // start gives the program its first value, from the cluster or else from the cache.
@@ -86,6 +93,9 @@ func (f *follower[T]) receiveFirst(ctx context.Context, timeout time.Duration) (
 func (f *follower[T]) follow(ctx context.Context) {
 	cluster := f.poller.cluster
 	for failures := 0; ctx.Err() == nil; {
+		if f.needsRecovery() && !time.Now().Before(f.retryAt) {
+			f.retry(ctx)
+		}
 		began := time.Now()
 		failedLate := f.onTrial() && f.check(ctx)
 		r := f.nextReport()
@@ -94,6 +104,8 @@ func (f *follower[T]) follow(ctx context.Context) {
 			hold = 0 // The response confirms a new verdict, or a recovery, at once.
 		} else if f.onTrial() && f.app.HealthCheck != nil {
 			hold = checkInterval
+		} else if f.needsRecovery() {
+			hold = min(hold, max(time.Until(f.retryAt), time.Second))
 		}
 
 		v, failure := f.poller.poll(ctx, cluster.current.Load(), r, hold)
@@ -141,10 +153,31 @@ func (f *follower[T]) receive(ctx context.Context, v *version) error {
 		return nil
 	}
 	f.warnOfMissing(v)
+	f.retryDelay = retryDelayMin
+	return f.try(ctx, v)
+}
+
+func (f *follower[T]) needsRecovery() bool { return f.dirty || f.mustRetry }
+
+// retry offers the stable values again after Apply has failed, or else the last ones that the program accepted.
+func (f *follower[T]) retry(ctx context.Context) {
+	f.retryDelay = min(2*max(f.retryDelay, retryDelayMin), retryDelayMax)
+	if f.mustRetry {
+		_ = f.try(ctx, f.newest) // The rejection stands.
+	}
+	if f.dirty {
+		f.revert(ctx)
+	}
+	f.retryAt = time.Now().Add(f.retryDelay)
+}
+
+// try gives the program the newest version, and returns the error with which the program rejects it.
+func (f *follower[T]) try(ctx context.Context, v *version) error {
 	err := errVanished
 	if !f.vanished(v) {
 		err = f.apply(ctx, v)
 	}
+	f.mustRetry, f.retryAt = v.stable && f.dirty, time.Now().Add(f.retryDelay)
 	if err != nil {
 		f.reason = err.Error()
 		f.log.Warn("parley: rejected a configuration", "reason", f.reason)
@@ -208,7 +241,12 @@ func (f *follower[T]) keepTrying(ctx context.Context) (stop func()) {
 	stopped := make(chan struct{})
 	go func() {
 		defer close(stopped)
-		for sleep(ctx, checkInterval) {
+		for began, warned := time.Now(), false; sleep(ctx, checkInterval); {
+			if !warned && time.Since(began) >= slowApply {
+				reason := fmt.Sprintf("the callback has not returned after %.0f s", slowApply.Seconds())
+				f.log.Warn("parley: cannot update the configuration", "reason", reason)
+				r.reason, warned = cmp.Or(r.reason, reason), true
+			}
 			_, _ = f.poller.deliver(ctx, r) // Newer values arrive again with the next regular poll.
 		}
 	}()
@@ -260,10 +298,13 @@ func (f *follower[T]) runHealthCheck(ctx context.Context) error {
 	}
 }
 
-// leave delivers a pending verdict, and announces the orderly stop.
-func (f *follower[T]) leave() {
+// leave delivers a pending verdict, and reports the ending.
+func (f *follower[T]) leave(e ending) {
 	if f.newest == nil {
 		return
+	}
+	if e.failure != nil && f.onTrial() {
+		f.reason = f.redact("the program ended with a failure", e.failure).Error()
 	}
 	r := f.nextReport()
 	pending := r.verdict != trying && r != f.delivered
@@ -277,6 +318,9 @@ func (f *follower[T]) leave() {
 		_, _ = f.poller.deliver(ctx, r) // If this fails, so does the next one.
 	}
 	r.verdict, r.reason = leaving, ""
+	if e.orderly {
+		r.ending = "orderly"
+	}
 	if _, err := f.poller.deliver(ctx, r); err != nil && !f.newest.stable {
 		f.log.Warn("parley: cannot tell the roll-out that this instance leaves", "error", err)
 	}

@@ -34,6 +34,7 @@ const (
 type report struct {
 	verdict, reason string
 	etag, running   string
+	ending          string
 }
 
 func (r report) addTo(header http.Header) {
@@ -42,6 +43,7 @@ func (r report) addTo(header http.Header) {
 		"Parley-Reason":  escape(r.reason),
 		"If-None-Match":  r.etag,
 		"Parley-Running": r.running,
+		"Parley-Ending":  r.ending,
 	} {
 		if value != "" {
 			header.Set(name, value)
@@ -76,6 +78,9 @@ func (in *instance) vanished(v *version) bool {
 
 func (in *instance) accepted(v *version) {
 	in.running = v
+	if v == in.newest {
+		in.reason = "" // A retry has succeeded.
+	}
 	if v.stable {
 		in.stable = v
 	}

@@ -77,7 +77,7 @@ export interface Binding<T> {
   readonly current: T;
   /** Rejects the values of the unfinished roll-outs that the program runs. Returns false if there are none. */
   reject(reason: string): boolean;
-  /** Ends the updates, and tells the cluster that this is an orderly stop. Never fails. */
+  /** Ends the updates, and tells the cluster that this instance leaves. Never fails. */
   close(): Promise<void>;
 }
 

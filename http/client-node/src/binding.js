@@ -1,5 +1,6 @@
 "use strict";
 const { Cache } = require("./cache.js");
+const { isStopRequested, subscribe } = require("./ending.js");
 const { ParleyError, aborted, hasCode, messageOf } = require("./errors.js");
 const { parseObject } = require("./json.js");
 const { Session } = require("./session.js");
@@ -10,6 +11,11 @@ const CACHE_AFTER = 5000;
 const CHECK_INTERVAL = 2000;
 const CHECK_TIMEOUT = 5000;
 const FAILURES_TO_REJECT = 3;
+const RETRY_DELAY_MIN = 2000;
+const RETRY_DELAY_MAX = 300_000;
+const SLOW_CALLBACK = 30_000;
+/** A `finally` closes a binding before the ending is known. A much later ending has nothing to do with its values. */
+const LINGER = 10_000;
 
 /**
  * @import * as api from "../index.js"
@@ -37,6 +43,12 @@ class Binding {
   #trying;
   /** @type {Version | undefined} A version that was rejected after the program had accepted it. */
   #failedLate;
+  /** Whether the last callback failed, perhaps halfway, so that the program's state is unknown. */
+  #isDirty = false;
+  /** @type {Version | undefined} The newest version, if it is stable and the callback has failed on it. */
+  #toRetry;
+  /** @type {Version | undefined} The last version that the program refused, which a later error may still quote. */
+  #refused;
   #isDenied = false;
   /** @type {Promise<void> | undefined} */
   #closing;
@@ -73,7 +85,7 @@ class Binding {
 
   close() {
     // Closing the session wakes the waiting tasks, which must already see that the binding is closing.
-    return (this.#closing ??= Promise.resolve().then(() => this.#session.close()));
+    return (this.#closing ??= Promise.resolve().then(() => this.#session.close(isStopRequested())));
   }
 
   /**
@@ -84,6 +96,7 @@ class Binding {
    * @param {AbortSignal} signal
    */
   static async start(binding, signal) {
+    void binding.#observeEnding();
     try {
       // The race also ends a start whose callback never returns.
       await Promise.race([binding.#takeFirstValues(), binding.#until(() => false)]);
@@ -117,6 +130,35 @@ class Binding {
     return !this.#closing;
   }
 
+  async #observeEnding() {
+    const session = this.#session;
+    /** @type {import("./ending.js").Reporter} */
+    const reporter = {
+      beforeSignal: () => session.leave(true),
+      atExit: ({ isOrderly = false, exitCode, uncaught }, timeout) => {
+        const version = this.#trying ?? this.#applied?.version;
+        if (!isOrderly && version?.isStable === false) {
+          const reason = uncaught
+            ? `the program ended with an uncaught exception: ${this.#reasonFor(uncaught.thrown, version)}`
+            : `the program exited with code ${exitCode}`;
+          session.instance.rejected(version, reason);
+        }
+        session.closeAtExit(isOrderly, timeout);
+      },
+    };
+    let isCanary = false;
+    await session.monitor.until(() => {
+      if (isCanary !== session.instance.isCanary) {
+        isCanary = !isCanary;
+        subscribe(reporter, isCanary ? "open" : undefined);
+      }
+      // This cannot wait for the promise, because the program may raise a signal as soon as `close` has resolved.
+      if (isCanary && session.isClosed) subscribe(reporter, "closed");
+      return session.isClosed;
+    });
+    if (isCanary) setTimeout(subscribe, LINGER, reporter, undefined).unref();
+  }
+
   async #takeFirstValues() {
     const session = this.#session;
     const { timeout: usual } = this.#cluster.settings;
@@ -142,15 +184,25 @@ class Binding {
   async #follow() {
     const session = this.#session;
     const mustRevert = () => this.#failedLate && this.#failedLate === this.#applied?.version;
-    while (await this.#until(() => session.offer || mustRevert())) {
-      // The response to a rejection brings the values to use instead, unless the cluster is unreachable.
-      await this.#until(() => session.offer || !session.instance.owesRejection, session.reportTimeout);
+    let delay = RETRY_DELAY_MIN;
+    while (await this.#until(() => session.offer || mustRevert() || this.#isDirty || this.#toRetry)) {
+      if (mustRevert()) {
+        // The response to a rejection brings the values to use instead, unless the cluster is unreachable.
+        await this.#until(() => session.offer || !session.instance.owesRejection, session.reportTimeout);
+      } else {
+        await this.#until(() => session.offer || mustRevert(), delay);
+      }
       if (this.#closing) return;
       if (session.offer) {
+        delay = RETRY_DELAY_MIN;
         await this.#tryOffer(session.offer);
       } else if (mustRevert()) {
         this.#failedLate = undefined;
         await this.#fallBack("the values of a roll-out were rejected");
+      } else {
+        delay = Math.min(2 * delay, RETRY_DELAY_MAX);
+        if (this.#toRetry) await this.#tryOffer(this.#toRetry);
+        if (this.#isDirty && !this.#closing) await this.#fallBack("the callback has failed");
       }
     }
   }
@@ -158,7 +210,7 @@ class Binding {
   /** Gives the program a version, and reports the result. Returns the rejection, if there is one. */
   async #tryOffer(/** @type {Version} */ version) {
     const session = this.#session;
-    session.offer = undefined;
+    session.offer = this.#toRetry = undefined;
     if (version.isEmpty && this.#lastStable?.isEmpty === false) {
       return this.#report(version, "the application has lost all its entries, so the program keeps its values");
     }
@@ -166,7 +218,10 @@ class Binding {
       this.#trying = version;
       await this.#apply(version.text, version);
     } catch (thrown) {
-      return this.#report(version, this.#reasonFor(thrown, version));
+      const reason = this.#reasonFor(thrown, version);
+      this.#refused = version;
+      if (version.isStable && this.#isDirty) this.#toRetry = version;
+      return this.#report(version, reason);
     } finally {
       this.#trying = undefined;
     }
@@ -182,11 +237,23 @@ class Binding {
 
   /** @type {(text: string, version?: Version) => Promise<void>} */
   async #apply(text, version) {
-    if (text === this.#applied?.text) return void (this.#applied = { ...this.#applied, version });
-    const config = await validate(nest(parseObject(text) ?? {}), this.#options.schema);
-    if (this.#closing) throw new Error("the binding is closed");
-    await this.#options.onChange?.(config);
-    this.#applied = { config, text, version };
+    if (text === this.#applied?.text && !this.#isDirty) return void (this.#applied = { ...this.#applied, version });
+    const { instance } = this.#session;
+    const watchdog = setTimeout(() => {
+      instance.delayReason = `the callback has not returned after ${SLOW_CALLBACK / 1000} s`;
+      this.#cluster.warn(`cannot update the configuration of ${this.#subject}: ${instance.delayReason}`);
+    }, SLOW_CALLBACK).unref();
+    try {
+      const config = await validate(nest(parseObject(text) ?? {}), this.#options.schema);
+      if (this.#closing) throw new Error("the binding is closed");
+      this.#isDirty = true;
+      await this.#options.onChange?.(config);
+      this.#isDirty = false;
+      this.#applied = { config, text, version };
+    } finally {
+      clearTimeout(watchdog);
+      instance.delayReason = "";
+    }
   }
 
   /** Gives the program the last stable values. Returns false if there are none, or if it refuses them. */
@@ -264,7 +331,7 @@ class Binding {
   #reasonFor(thrown, version) {
     return reasonFor(
       thrown,
-      [version, this.#applied, this.#lastStable].map((known) => known && parseObject(known.text)),
+      [version, this.#refused, this.#applied, this.#lastStable].map((known) => known && parseObject(known.text)),
     );
   }
 }

@@ -11,6 +11,7 @@
  * @property {Version} [version] the subject of the verdict
  * @property {Version} [running] the last version that the program ran well
  * @property {string} [reason]
+ * @property {boolean} [isOrderly] whether a program that is leaving is known not to have failed
  * @property {boolean} waits
  */
 
@@ -36,7 +37,10 @@ class Instance {
   /** @type {"needed" | "passed" | "failed"} */
   #check = "needed";
   #isLeaving = false;
+  #isOrderly = false;
   #hasLeft = false;
+  /** Why the program has no verdict yet, if that takes unusually long. */
+  delayReason = "";
 
   /** @returns {Poll | undefined} the request to send now; none once the instance has left */
   next() {
@@ -45,10 +49,22 @@ class Instance {
     const running = this.#running;
     const isHealthy = version && version === running && (version.isStable || this.#check === "passed");
     if (isHealthy && this.#reportedHealthy !== version) return { verdict: "healthy", version, running, waits: false };
-    if (this.#isLeaving)
-      return this.#hasLeft || !version ? undefined : { verdict: "leaving", version, running, waits: false };
+    if (this.#isLeaving) return this.last();
     if (version && this.#lastRejection?.version === version) return { ...this.#lastRejection, waits: true };
-    return { verdict: isHealthy ? "healthy" : "trying", version, running, waits: version !== undefined };
+    if (isHealthy) return { verdict: "healthy", version, running, waits: true };
+    return { verdict: "trying", version, running, reason: this.delayReason, waits: version !== undefined };
+  }
+
+  /** @returns {Poll | undefined} what a leaving instance says if it has time for only one request */
+  last() {
+    if (this.owesRejection) return this.#undelivered[0];
+    const version = this.#newest;
+    if (this.#hasLeft || !version) return undefined;
+    return { verdict: "leaving", version, running: this.#running, isOrderly: this.#isOrderly, waits: false };
+  }
+
+  get isCanary() {
+    return this.#newest?.isStable === false;
   }
 
   /** Whether a waiting poll must be cancelled. A failed check is no reason, because the node asks again before it relies on one. */
@@ -77,7 +93,7 @@ class Instance {
 
   /** Whether a roll-out would miss something if the process ended now. */
   get owesReport() {
-    return this.owesRejection || (this.#newest?.isStable === false && !this.#hasLeft);
+    return this.owesRejection || (this.isCanary && !this.#hasLeft);
   }
 
   /**
@@ -110,7 +126,7 @@ class Instance {
     } else if (sent.verdict === "healthy") {
       this.#reportedHealthy = sent.version;
     }
-    this.#hasLeft = sent.verdict === "leaving";
+    this.#hasLeft = sent.verdict === "leaving" && sent.isOrderly === this.#isOrderly;
     this.expireCheck();
   }
 
@@ -119,9 +135,12 @@ class Instance {
     if (this.#check === "passed") this.#check = "needed";
   }
 
-  /** @param {Version} version */
-  accepted(version) {
-    if (this.#lastRejection?.version === version) return;
+  /** Only the rejection of a stable version can be withdrawn in this way. */
+  accepted(/** @type {Version} */ version) {
+    if (this.#lastRejection?.version === version) {
+      if (!version.isStable) return;
+      this.#lastRejection = undefined;
+    }
     this.#running = version;
     this.#check = "needed";
   }
@@ -140,8 +159,11 @@ class Instance {
     return true;
   }
 
-  leave() {
+  /** May be called again once more is known about the ending. */
+  leave(isOrderly = false) {
     this.#isLeaving = true;
+    if (isOrderly && !this.#isOrderly) this.#hasLeft = false;
+    this.#isOrderly ||= isOrderly;
   }
 }
 

@@ -1,6 +1,8 @@
 "use strict";
 const { randomUUID } = require("node:crypto");
+const { readFileSync } = require("node:fs");
 const { ParleyError, messageOf } = require("./errors.js");
+const { sendAtExit } = require("./farewell.js");
 const { Instance } = require("./instance.js");
 const { Monitor } = require("./signals.js");
 
@@ -27,6 +29,7 @@ class Session {
   failure;
   isClosed = false;
   #id = randomUUID();
+  #parent = parentId();
   #missing = "";
   #anonymousUntil = 0;
   #cluster;
@@ -127,7 +130,7 @@ class Session {
   }
 
   /** @type {(poll: Poll, hold: number, isAnonymous: boolean) => Record<string, string>} */
-  #headers({ verdict, version, running, reason }, hold, isAnonymous) {
+  #headers({ verdict, version, running, reason, isOrderly }, hold, isAnonymous) {
     return {
       ...(version && { "If-None-Match": version.etag }),
       ...(hold > 0 && { Prefer: `wait=${hold / 1000}` }),
@@ -135,6 +138,8 @@ class Session {
         "Parley-Client": this.#cluster.settings.identity,
         "Parley-Session": this.#id,
         "Parley-Verdict": verdict,
+        ...(this.#parent && { "Parley-Parent": this.#parent }),
+        ...(isOrderly && { "Parley-Ending": "orderly" }),
         ...(running && { "Parley-Running": running.etag }),
         ...(reason && { "Parley-Reason": encodeURIComponent(reason) }),
       }),
@@ -156,14 +161,39 @@ class Session {
     return items;
   }
 
-  /** Delivers the last reports, and ends the requests. */
-  async close() {
-    this.instance.leave();
+  /** Delivers the last report of a process that is exiting, even if the session is closed. */
+  closeAtExit(/** @type {boolean} */ isOrderly, /** @type {number} */ timeout) {
+    this.instance.leave(isOrderly);
+    const poll = this.instance.last();
+    if (!poll) return;
+    const headers = this.#headers(poll, 0, false);
+    sendAtExit(this.#cluster.settings, { method: "GET", path: this.#path, headers }, timeout);
+  }
+
+  /** Delivers the last reports. */
+  async leave(/** @type {boolean} */ isOrderly) {
+    this.instance.leave(isOrderly);
     this.monitor.notify();
     await this.monitor.until(() => !this.instance.owesReport, this.reportTimeout);
     await this.monitor.until(() => this.failure || !this.instance.next(), FAREWELL_TIMEOUT);
+  }
+
+  async close(/** @type {boolean} */ isOrderly) {
+    await this.leave(isOrderly);
     this.isClosed = true;
     this.monitor.notify();
+  }
+}
+
+/** A name that all workers of one primary process share, as in pm2's cluster mode. Empty in any other process. */
+function parentId() {
+  if (!(/** @type {{isWorker?: boolean}} */ (require("node:cluster")).isWorker)) return "";
+  try {
+    // A restarted container has the same process ids, but other start times.
+    const fields = readFileSync(`/proc/${process.ppid}/stat`, "utf8").replace(/^.*\) /s, "").split(" ");
+    return `${process.ppid}-${fields[19]}`;
+  } catch {
+    return String(process.ppid);
   }
 }
 

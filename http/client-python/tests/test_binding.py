@@ -57,6 +57,45 @@ def test_a_literal_message_is_reported(client):
         client.bind("orders", on_change=refuse)
 
 
+@pytest.mark.parametrize("quote", [str, str.upper, str.encode, lambda secret: secret[3:9]])
+def test_a_message_is_logged_and_reported_without_the_values(node, client, caplog, quote):
+    def connect(values):
+        if "password" in values:
+            raise OSError(111, f"cannot log in with {quote(values['password'])} now")
+
+    client.bind("orders", on_change=connect)
+    node.publish({"password": "pässwört-Xq7"})
+    eventually(lambda: node.said("rejected"))
+    for text in (caplog.text, unquote(node.said("rejected")[0]["Parley-Reason"])):
+        assert "[Errno 111] cannot log in with *** now" in text
+
+
+def test_a_failed_stable_value_is_retried_and_the_previous_one_restored_meanwhile(node, client, monkeypatch):
+    monkeypatch.setattr(_binding, "_RETRY_DELAY_MIN", 0.05)
+    seen = []
+
+    def resize(values):
+        seen.append(values["db.pool"])
+        assert seen[-1] == 20 or seen.count(30) == 3
+
+    client.bind("orders", on_change=resize)
+    etag = node.publish({"db.pool": 30})
+    eventually(lambda: node.said("healthy", etag))
+    assert seen == [20, 30, 30, 20, 30]
+
+
+def test_a_hanging_callback_is_logged_and_reported(node, client, monkeypatch, caplog):
+    monkeypatch.setattr(_binding, "_SLOW_CALLBACK", 0.05)
+    release = threading.Event()
+    client.bind("orders", on_change=lambda values: values["db.pool"] == 30 and release.wait())
+    etag = node.publish({"db.pool": 30}, stable=False)
+    eventually(
+        lambda: any(poll["Parley-Reason"] for poll in node.said("trying", etag)) and "not returned" in caplog.text
+    )
+    release.set()
+    eventually(lambda: node.said("healthy", etag))
+
+
 def test_pydantic_validates_and_its_error_names_only_the_field(node, client):
     assert client.bind("orders", validate=Settings.model_validate).value.db.pool == 20
     node.publish({"db": {"pool": SECRET}}, missing="profile:prdo")

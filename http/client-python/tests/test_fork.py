@@ -6,14 +6,16 @@ import sys
 import textwrap
 from pathlib import Path
 
+import pytest
 from fake_node import LockService, eventually
 
 import parley
 
 
-def start(node, program):
+def start(node, program, before=""):
     environment = os.environ | {"PARLEY_ENDPOINT": node.url, "PYTHONPATH": str(Path(parley.__file__).parents[1])}
-    prelude = "import os, signal, sys, threading, time, parley\nsignal.alarm(20)\nclient = parley.Client()\n"
+    prelude = f"import os, signal, sys, threading, time\n{before}\nimport parley\n"
+    prelude += "signal.alarm(20)\nclient = parley.Client()\n"
     command = [sys.executable, "-u", "-c", prelude + textwrap.dedent(program)]
     return subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, text=True)
 
@@ -41,6 +43,27 @@ def test_a_child_follows_with_its_own_session_and_leaves_at_its_exit(node):
         node.publish({"db.pool": 30})
         assert process.stdout.read().split() == ["True", "True"]
     assert len(sessions("leaving")) == 2
+
+
+@pytest.mark.parametrize(
+    "before", ["", "import logging, random; os.register_at_fork = lambda **_: None"], ids=["hooks", "no hooks"]
+)
+def test_only_a_child_that_reads_is_a_canary(node, before):
+    program = """
+        binding = client.bind("orders")
+        for reads in (False, True):
+            if not (child := os.fork()):
+                signal.alarm(20)
+                print(reads and binding.value["db.pool"])
+                os._exit(0)
+            os.waitpid(child, 0)
+        """
+    node.publish({"db.pool": 30}, stable=False)
+    with start(node, program, before) as process:
+        assert process.stdout.read().split() == ["False", "30"]
+    assert len({request.headers["Parley-Session"] for request in node.requests}) == 2
+    child, parent = node.said("leaving")
+    assert (child["Parley-Parent"], child["Parley-Ending"]) == (parent["Parley-Session"], "orderly")
 
 
 def test_a_child_inherits_neither_a_lock_nor_a_connection(node):

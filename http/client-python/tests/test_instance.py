@@ -46,6 +46,9 @@ def test_every_rejection_is_delivered_before_new_values_and_before_leaving():
                 refused.append(suspect)
             if offer:
                 instance.accepted(offer)
+                # A retry withdraws the rejection of stable values.
+                if offer.stable and offer in refused:
+                    refused.remove(offer)
             if instance.running:
                 instance.checked(instance.running, chance.random() < 0.8)
             if chance.random() < 0.3:

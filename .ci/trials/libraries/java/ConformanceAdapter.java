@@ -19,11 +19,13 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 
 /** Lets the conformance suite drive the Java client. ../README.md describes the protocol. */
 public final class ConformanceAdapter {
@@ -118,6 +120,12 @@ public final class ConformanceAdapter {
     }
 
     private static void apply(Settings values) {
+        while (values.note().equals(Optional.of("hang"))) {
+            LockSupport.park();
+        }
+        if (values.note().equals(Optional.of("fragile")) && Files.exists(Path.of("broken"))) {
+            throw new IllegalStateException("the database is restarting");
+        }
         if (values.poison().orElse(false)) {
             // Quotes the password, which the client must keep out of its log and its report.
             throw new IllegalArgumentException("poison in " + values);

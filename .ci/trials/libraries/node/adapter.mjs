@@ -1,4 +1,5 @@
 // Lets the conformance suite drive the Node.js library: one JSON object per line, in both directions.
+import { existsSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { Client } from "parley-client";
 import { z } from "zod";
@@ -26,6 +27,8 @@ function flatten(section, prefix = "", flat = {}) {
 }
 
 function onChange(config) {
+  if (config.note === "hang") return new Promise(() => {});
+  if (config.note === "fragile" && existsSync("broken")) throw new Error("the database is restarting");
   if (config.poison === true) throw new Error("the configuration is poisoned");
   emit({ event: "config", values: flatten(config) });
 }

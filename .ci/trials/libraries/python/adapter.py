@@ -32,7 +32,9 @@ def validate(tree: Json) -> Json:
 
 
 def on_change(values: Json) -> None:
-    if values.get("poison") is True:
+    if values.get("note") == "hang":
+        threading.Event().wait()
+    if values.get("poison") is True or (values.get("note") == "fragile" and os.path.exists("broken")):
         raise RuntimeError("the values are poisoned")
     emit(event="config", values=values)
 

@@ -53,6 +53,32 @@ def rejected_stable_value(trial: Trial) -> None:
     adapter.await_values(FIRST | {"note": "second-note"})
 
 
+def failed_callback(trial: Trial) -> None:
+    def callbacks() -> int:
+        return len(adapter.events("config"))
+
+    adapter = trial.bound(FIRST)
+    (trial.directory / "broken").touch()
+    before = callbacks()
+    trial.await_state(trial.roll_out({"note": "fragile"}), "stopped")
+    eventually("the callback has got the stable values again", True, lambda: callbacks() > before)
+    before = callbacks()
+    trial.set({"note": "fragile"})
+    eventually("the callback has got the previous values again", True, lambda: callbacks() > before)
+    adapter.await_values(FIRST)
+    eventually("the instance's state", ["rejected"], lambda: [instance["state"] for instance in trial.instances()])
+    (trial.directory / "broken").unlink()
+    adapter.await_values(FIRST | {"note": "fragile"})
+    eventually("the instance's state", ["current"], lambda: [instance["state"] for instance in trial.instances()])
+
+
+def hanging_callback(trial: Trial) -> None:
+    adapter = trial.bound(FIRST)
+    trial.set({"note": "hang"})
+    eventually("a warning gives the cause", True, lambda: "has not returned" in adapter.log())
+    eventually("the list of instances gives the cause", True, lambda: "has not returned" in str(trial.instances()))
+
+
 def late_failure(trial: Trial) -> None:
     adapter = trial.bound(FIRST)
     rollout = trial.roll_out({"note": "second-note"})
@@ -249,10 +275,13 @@ def service_late_failure(trial: Trial) -> None:
     eventually("the pools", [20, 20, 20], lambda: [service.pool() for service in services])
 
 
+SLOW_CASES = (hanging_callback,)
+
 # The slowest cases come first.
 CASES = (
     service_late_failure,
     lock_contention,
+    failed_callback,
     expired_token,
     late_failure,
     good_rollout,

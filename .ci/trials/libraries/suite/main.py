@@ -11,12 +11,14 @@ import tempfile
 import textwrap
 import time
 import traceback
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from cases import CASES
+from cases import CASES, SLOW_CASES
 from cluster import Cluster
+from ending_cases import ending_cases
+from server_cases import server_cases
 from shared_cases import EVENTS, Parts
 from trial import Trial
 
@@ -24,18 +26,29 @@ LIBRARIES = ("python", "node", "go", "java")
 
 # More cases at once would starve the nodes on two cores.
 CASES_AT_ONCE = 10
+# These cases mostly wait for a stage to end.
+ENDINGS_AT_ONCE = 24
 
 Case = Callable[[Trial], Parts | None]
 
 
-def install(library: str, work: Path) -> bool:
+def install(library: str, work: Path, release: str) -> bool:
     scripts = Path(".ci/trials/libraries", library)
     package, installed = work / library / "package", work / library / "installed"
     package.mkdir(parents=True)
     installed.mkdir()
     build = scripts / "build" if library == "java" else Path(f"http/client-{library}/build")
-    for command in ([build, package], [scripts / "install", package, installed]):
-        done = subprocess.run(command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
+    builder = [str(scripts.parent / "build-released"), release, library] if release else [str(build)]
+    for command in ([*builder, str(package)], [str(scripts / "install"), str(package), str(installed)]):
+        done = subprocess.run(
+            command,
+            env=os.environ | {"RELEASE": release},
+            stdin=subprocess.DEVNULL,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            text=True,
+            check=False,
+        )
         if done.returncode != 0:
             print(f"{done.stdout}{command[0]}: FAILED")
             return False
@@ -87,12 +100,12 @@ def advance(runs: list[Run], at_once: int) -> None:
         pool.shutdown(wait=False, cancel_futures=True)
 
 
-def run_suite(libraries: list[str], only: str, work: Path) -> int:
+def run_suite(libraries: list[str], only: str, exhaustive: bool, release: str, work: Path) -> int:
     """Returns the number of failures."""
     port = int(os.environ.get("PORT", "9560"))
     launcher = os.environ.get("PARLEY", "./parley")
     cluster = Cluster(os.path.abspath(shutil.which(launcher) or launcher), work / "cluster", port)
-    ports = iter(range(port + 3, port + 40))
+    ports = iter(range(port + 3, port + 80))
     runs: list[Run] = []
 
     def select(cases: Iterable[Case]) -> list[Run]:
@@ -101,7 +114,18 @@ def run_suite(libraries: list[str], only: str, work: Path) -> int:
             Run(case, Trial(cluster, library, case.__name__, work, ports))
             for case in cases
             for library in installed
-            if re.search(only, case.__name__) and not (library == "java" and case.__name__.startswith(("service_", "guide_")))
+            if not release
+            and re.search(only, case.__name__)
+            and not (library == "java" and case.__name__.startswith(("service_", "guide_")))
+        ]
+        runs.extend(selected)
+        return selected
+
+    def select_generated(cases: Callable[[str], Mapping[str, Case]]) -> list[Run]:
+        # Taking turns spreads Java's expensive starts over the whole time.
+        turns = [(turn, library, name, case) for library in installed for turn, (name, case) in enumerate(cases(library).items())]
+        selected = [
+            Run(case, Trial(cluster, library, name, work, ports)) for _, library, name, case in sorted(turns) if re.search(only, name)
         ]
         runs.extend(selected)
         return selected
@@ -109,12 +133,16 @@ def run_suite(libraries: list[str], only: str, work: Path) -> int:
     began = time.monotonic()
     try:
         with ThreadPoolExecutor() as pool:
-            installations = {library: pool.submit(install, library, work) for library in libraries}
+            installations = {library: pool.submit(install, library, work, release) for library in libraries}
             cluster.start()
         installed = [library for library, installation in installations.items() if installation.result()]
         cluster.call("PUT", "/v1/config/orders/prod/db/pool", 20)
         print(f"the libraries and the cluster are ready after {time.monotonic() - began:.0f} s")
-        advance(select(CASES), CASES_AT_ONCE)
+        advance(select((*(SLOW_CASES if exhaustive else ()), *CASES)), CASES_AT_ONCE)
+        if exhaustive:
+            advance(select_generated(lambda library: ending_cases(library, exhaustive, bool(release))), ENDINGS_AT_ONCE)
+            subprocess.run(".ci/trials/libraries/install-servers", check=True)
+            advance(select_generated(lambda library: server_cases(library, bool(release))), CASES_AT_ONCE)
         for event, cases in EVENTS.items():
             if selected := select(cases):
                 advance(selected, CASES_AT_ONCE)
@@ -134,13 +162,17 @@ def run_suite(libraries: list[str], only: str, work: Path) -> int:
 def main() -> int:
     parser = argparse.ArgumentParser(prog=".ci/trials/libraries/try")
     parser.add_argument("--only", default="", metavar="REGEX", help="run only the cases whose names match")
+    parser.add_argument("--all", action="store_true", help="add the slow cases, all combinations of endings, and real servers")
+    parser.add_argument("--release", default="", metavar="COMMIT", help="try only crashing values, with the libraries of this release")
     parser.add_argument("libraries", nargs="*", metavar="|".join(LIBRARIES))
     arguments = parser.parse_args()
     if unknown := set(arguments.libraries) - set(LIBRARIES):
         parser.error(f"there is no library {', '.join(unknown)}")
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
+    # A background job ignores SIGINT, which the programs must not inherit.
+    signal.signal(signal.SIGINT, signal.default_int_handler)
     with tempfile.TemporaryDirectory(prefix="parley-libraries-", ignore_cleanup_errors=True) as work:
-        return 1 if run_suite(arguments.libraries or list(LIBRARIES), arguments.only, Path(work)) else 0
+        return 1 if run_suite(arguments.libraries or list(LIBRARIES), arguments.only, arguments.all, arguments.release, Path(work)) else 0
 
 
 if __name__ == "__main__":

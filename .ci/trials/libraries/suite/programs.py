@@ -53,6 +53,17 @@ class Program:
         """Everything that the program has said for people, which must reveal no secret."""
         return "\n".join([self.log(), *self.lines])
 
+    def tell(self, what: str | signal.Signals) -> None:
+        """Sends a line of input, or a signal."""
+        if isinstance(what, str):
+            print(what, file=self._process.stdin, flush=True)
+        else:
+            self._process.send_signal(what)
+
+    def end(self, cause: str | signal.Signals) -> int:
+        self.tell(cause)
+        return self._process.wait(LIMIT_SECONDS)
+
     def kill(self) -> None:
         if self._process.poll() is None:
             os.killpg(self._process.pid, signal.SIGKILL)

@@ -153,8 +153,9 @@ def service_outage(trial: Trial) -> Parts:
 
 def guide_example(trial: Trial) -> Parts:
     code = Path("docs/guides", GUIDES[trial.library]).read_text().split("```")[1].splitlines()[1:]
-    require(len(code) <= 10, f"the guide's first example has {len(code)} lines")
-    example = trial.example()
+    # A Go program has to handle its signals and report its ending itself.
+    require(len(code) <= (20 if trial.library == "go" else 10), f"the guide's first example has {len(code)} lines")
+    example = trial.program("example", [])
     eventually("the example has printed 'pool 20'", True, lambda: "pool 20" in example.lines)
     yield
     eventually("the example's last line", "pool 30", lambda: example.lines[-1])

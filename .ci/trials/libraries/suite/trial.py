@@ -24,7 +24,7 @@ class Trial:
         self.cache = self.directory / "cache"
         self.access_file = self.directory / "access"
         self.programs: list[Program] = []
-        self._installed = work / library / "installed"
+        self.installed = work / library / "installed"
         self._tokens: list[str] = []
         self._rollouts: list[str] = []
 
@@ -99,7 +99,7 @@ class Trial:
             "PARLEY_ACCESS_FILE": str(self.access_file),
             "PARLEY_CLIENT": f"{name},zone=a",
         }
-        return [str(self._installed / program), *arguments], clean_environment() | usual | variables, self.directory / f"{name}.log"
+        return [str(self.installed / program), *arguments], clean_environment() | usual | variables, self.directory / f"{name}.log"
 
     def adapter(self, **variables: str) -> Adapter:
         adapter = Adapter(*self._launch("adapter", [], variables))
@@ -123,8 +123,8 @@ class Trial:
         self.programs.append(service)
         return service
 
-    def example(self) -> Program:
-        self.programs.append(Program(*self._launch("example", [], {})))
+    def program(self, executable: str, arguments: list[str], **variables: str) -> Program:
+        self.programs.append(Program(*self._launch(executable, arguments, variables)))
         return self.programs[-1]
 
     def check_for_leaks(self) -> None:

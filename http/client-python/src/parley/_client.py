@@ -88,7 +88,7 @@ class Client:
             application,
             target,
             (lambda tree: checked(split_dots(tree))) if checked else Values,
-            synchronous(on_change or (lambda _: None)),
+            synchronous(on_change) if on_change else None,
             synchronous(health_check or (lambda _: True)),
             Cache(cache, target),
             self._cluster.timeout if timeout is None else timeout,

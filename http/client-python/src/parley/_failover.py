@@ -10,6 +10,7 @@ import time
 from collections.abc import Callable, Mapping, Sequence
 from urllib.parse import SplitResult
 
+from . import _fork
 from ._errors import AccessError, ConflictError, ParleyError, UnavailableError
 from ._http import CANCEL_INTERVAL, CancelledError, Node, Reply
 from ._settings import Credentials
@@ -47,6 +48,7 @@ class Cluster:
         `hold` is how long a node may hold the request on purpose. `retry_headers` replace `headers` after the first
         attempt, and must not ask the node to hold the request.
         """
+        _fork.notice()
         deadline = time.monotonic() + hold + (self.timeout if timeout is None else timeout)
         causes: dict[Node, str] = {}
         untrusted: set[Node] = set()

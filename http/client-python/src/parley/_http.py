@@ -81,11 +81,13 @@ class Node:
                 connection.settimeout(timeout)
                 return connection
             connection.close()
-        tls = self._credentials.tls() if self.url.scheme == "https" else None
+        with _fork.postponed():
+            tls = self._credentials.tls() if self.url.scheme == "https" else None
         connection = socket.create_connection((self.url.hostname, self.url.port or (443 if tls else 80)), timeout)
         connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         if tls:
-            connection = tls.wrap_socket(connection, server_hostname=self.url.hostname)
+            with _fork.postponed():
+                connection = tls.wrap_socket(connection, server_hostname=self.url.hostname)
         self._all.add(connection)
         return connection
 

@@ -29,6 +29,7 @@ class Poll:
     running: Version | None
     reason: str = ""
     waits: bool = False
+    orderly: bool = False
 
     def headers(self) -> dict[str, str]:
         return {
@@ -36,6 +37,7 @@ class Poll:
             "If-None-Match": self.version.etag if self.version else "",
             "Parley-Running": self.running.etag if self.running else "",
             "Parley-Reason": quote(self.reason[:300], errors="replace"),
+            "Parley-Ending": "orderly" if self.orderly else "",
         }
 
     def for_retry(self) -> "Poll":
@@ -50,6 +52,9 @@ class Instance:
         """The version that the program should try next."""
         self.running: Version | None = None
         self.leaving = False
+        self.delay_reason = ""
+        """Why the program has no verdict yet, if that takes unusually long."""
+        self._orderly = False
         self._newest: Version | None = None
         self._reported_healthy: Version | None = None
         self._undelivered: list[Poll] = []
@@ -66,10 +71,12 @@ class Instance:
         if healthy and self._reported_healthy is not newest:
             return Poll("healthy", newest, running)
         if self.leaving:
-            return None if self._has_left else Poll("leaving", newest, running)
+            return None if self._has_left else Poll("leaving", newest, running, orderly=self._orderly)
         if self._last_rejection and self._last_rejection.version is newest:
             return replace(self._last_rejection, waits=True)
-        return Poll("healthy" if healthy else "trying", newest, running, waits=newest is not None)
+        if healthy:
+            return Poll("healthy", newest, running, waits=True)
+        return Poll("trying", newest, running, self.delay_reason, waits=newest is not None)
 
     def is_outdated(self, sent: Poll) -> bool:
         """A failed check does not outdate a poll, because the node asks again before it relies on a check."""
@@ -78,6 +85,13 @@ class Instance:
 
     def is_on_trial(self) -> bool:
         return not self.leaving and self.running is not None and not self.running.stable
+
+    def has_verdict(self) -> bool:
+        return self.running is not None or self._last_rejection is not None
+
+    def may_be_canary(self) -> bool:
+        """A node counts an instance as a canary even before its first response has arrived."""
+        return self._newest is None or not self._newest.stable
 
     def needs_check(self) -> bool:
         return self.is_on_trial() and self._newest is self.running and self._check is None and not self._undelivered
@@ -109,7 +123,7 @@ class Instance:
             self._reported_healthy = None
         elif sent.verdict == "healthy":
             self._reported_healthy = sent.version
-        self._has_left = sent.verdict == "leaving"
+        self._has_left = sent.verdict == "leaving" and sent.orderly == self._orderly
         self.expire_check()
 
     def expire_check(self) -> None:
@@ -118,14 +132,28 @@ class Instance:
             self._check = None
 
     def accepted(self, version: Version) -> None:
-        if not (self._last_rejection and self._last_rejection.version is version):
-            self.running, self._check = version, None
+        """Only the rejection of a stable version can be withdrawn in this way."""
+        if self._last_rejection and self._last_rejection.version is version:
+            if not version.stable:
+                return
+            self._last_rejection = None
+        self.running, self._check = version, None
+
+    def leave(self, orderly: bool, failure: str) -> None:
+        """May be called again once more is known about the ending."""
+        self.leaving = True
+        if orderly and not self._orderly:
+            self._orderly, self._has_left = True, False
+        if failure and not self._orderly and self._newest and not self._newest.stable:
+            self.rejected(self._newest, failure)
 
     def checked(self, version: Version, passed: bool) -> None:
         if version is self.running:
             self._check = passed
 
     def rejected(self, version: Version, reason: str) -> None:
+        if self._last_rejection and self._last_rejection.version is version:
+            return
         self._last_rejection = Poll("rejected", version, self.running, reason)
         self._undelivered.append(self._last_rejection)
         self.offer = None

@@ -52,17 +52,20 @@ class Lock:
     @property
     def held(self) -> bool:
         """Whether the lease is certain not to have expired, and no node has said that the lock is lost."""
+        _fork.notice()
         return not self._ended.is_set() and time.monotonic() < self._safe_until
 
     @property
     def fence(self) -> str:
         """The value of the header Parley-Fence."""
+        _fork.notice()
         if self._inherited:
             raise ConflictError(f"the lock {self.name} belongs to the parent process")
         return f"{self.name}:{self.token}"
 
     def release(self) -> None:
         """If no node can be reached, the lock is released when its TTL ends."""
+        _fork.notice()
         self._lease, lease = None, self._lease
         self._ended.set()
         if lease is not None:

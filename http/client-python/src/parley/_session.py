@@ -1,5 +1,6 @@
 """Sends the requests of an Instance on a thread of its own, so that a slow callback never delays a report."""
 
+import contextlib
 import json
 import logging
 import threading
@@ -25,7 +26,15 @@ _UPGRADE_CHECK_INTERVAL = 600.0
 class Session:
     """One process's polls for one application. `changed` guards the instance and the public fields."""
 
-    def __init__(self, cluster: Cluster, application: str, target: str, on_access: Callable[[bool], None]) -> None:
+    def __init__(
+        self,
+        cluster: Cluster,
+        application: str,
+        target: str,
+        parent: str,
+        on_access: Callable[[bool], None],
+        on_response: Callable[[], None],
+    ) -> None:
         """`on_access` is called when access is denied, and when it is granted again."""
         self.instance = Instance()
         self.changed = threading.Condition()
@@ -33,7 +42,9 @@ class Session:
         self.missing: list[str] = []
         self.closed = False
         self._cluster, self._application, self._target, self._on_access = cluster, application, target, on_access
-        self._id = uuid.uuid4().hex
+        self._id, self._parent, self._on_response = uuid.uuid4().hex, parent, on_response
+        self.family = parent or self._id
+        """What the processes that this one forks name as their parent."""
         self._anonymous_until = 0.0
         self._denied = False
 
@@ -58,15 +69,26 @@ class Session:
             timeout = self._cluster.timeout
             self._pause(poll, pause)
 
-    def close(self) -> None:
-        """Announces an orderly stop, so that the next start does not look like the recovery from a crash."""
+    def close(self, orderly: bool, failure: str, timeout: float) -> None:
+        """Reports the ending. A later call reports what has become known since, unless the first one has failed."""
+        deadline = time.monotonic() + timeout
         with self.changed:
-            self.instance.leaving = True
+            has_left = self.closed and not self.instance.next()
+            self.instance.leave(orderly, failure)
             self.changed.notify_all()
-            self.changed.wait_for(lambda: self.closed or not self.instance.owes_report(), min(9, self._cluster.timeout))
-            self.changed.wait_for(lambda: self.closed or self.failure or not self.instance.next(), 1)
+            self.changed.wait_for(lambda: self.closed or not self.instance.owes_report(), timeout)
+            left = min(1, deadline - time.monotonic())
+            self.changed.wait_for(lambda: self.closed or self.failure or not self.instance.next(), left)
             self.closed = True
             self.changed.notify_all()
+            poll = self.instance.next() if has_left and self.instance.owes_report() else None
+        if poll:
+            # The session's thread has ended, and an interpreter that is exiting starts no other.
+            with contextlib.suppress(ParleyError):
+                self._cluster.send("GET", self._target, self._headers(poll), timeout=timeout)
+
+    def _headers(self, poll: Poll) -> dict[str, str]:
+        return {**poll.headers(), "Parley-Session": self._id, "Parley-Parent": self._parent}
 
     def _await_next(self) -> Poll | None:
         with self.changed:
@@ -83,7 +105,7 @@ class Session:
     def _send(self, poll: Poll, named: bool, timeout: float) -> Reply:
         def headers(sent: Poll) -> dict[str, str]:
             if named:
-                return {**sent.headers(), "Parley-Session": self._id}
+                return self._headers(sent)
             return {"If-None-Match": sent.headers()["If-None-Match"], "Parley-Client": ""}
 
         def cancelled() -> bool:
@@ -122,6 +144,7 @@ class Session:
             else:
                 self.instance.unchanged(poll, etag)
             self.failure = None
+            self._on_response()
             self.changed.notify_all()
 
     def _note_missing(self, items: list[str]) -> None:

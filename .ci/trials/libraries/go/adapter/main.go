@@ -145,6 +145,12 @@ func (a *adapter) bind(ctx context.Context, req request) (object, error) {
 		Profiles:  req.Profiles,
 		CacheFile: req.Cache,
 		Apply: func(v values) error {
+			if v["note"] == "hang" {
+				select {}
+			}
+			if _, err := os.Stat("broken"); err == nil && v["note"] == "fragile" {
+				return errors.New("the database is restarting")
+			}
 			if v["poison"] == true {
 				return errors.New("the configuration is poisoned")
 			}

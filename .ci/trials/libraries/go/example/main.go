@@ -13,16 +13,34 @@ import (
 )
 
 func main() {
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	defer stop()
-	if err := follow(ctx); err != nil {
+	if err := run(); err != nil {
 		log.Fatal(err)
 	}
-	<-ctx.Done()
 }
 
-func follow(ctx context.Context) error {
-	// BEGIN GUIDE
-	return fmt.Errorf("%w: the guide's example has not been inserted", parley.ErrClosed)
-	// END GUIDE
+// serve crashes at the first line of input.
+func serve(ctx context.Context, _ *parley.Binding[Config]) error {
+	input := make(chan string)
+	go func() {
+		var line string
+		fmt.Scanln(&line)
+		input <- line
+	}()
+	select {
+	case <-ctx.Done():
+		return nil
+	case line := <-input:
+		panic(line)
+	}
 }
+
+// BEGIN GUIDE
+type Config struct{}
+
+func run() error {
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	return serve(ctx, nil)
+}
+
+// END GUIDE

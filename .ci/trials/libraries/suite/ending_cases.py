@@ -1,0 +1,117 @@
+"""The table of endings. A supervisor ends each process that gets a bad value, or the first one that gets a good value, and replaces it."""
+
+import threading
+import time
+from collections.abc import Callable
+from dataclasses import dataclass
+from functools import partial
+from signal import SIGINT, SIGKILL, SIGTERM, Signals
+
+from programs import Json, Program
+from trial import Trial
+from waiting import LIMIT_SECONDS, eventually, expect, require
+
+STABLE, GOOD, BAD = 20, 30, 5000
+STAGE = "8s"
+LIFE_SECONDS = 1.0
+FAILURE, ORDERLY, UNKNOWN, KILLED = "failure", "orderly", "unknown", "killed"
+
+# Many runtimes that start at once would starve the cases that are under way.
+STARTS = threading.Semaphore(2)
+
+
+@dataclass(frozen=True)
+class Ending:
+    name: str
+    style: str
+    cause: str | Signals
+    """A signal, or the line of input."""
+    python: str
+    node: str
+    java: str
+    go: str
+    values: tuple[int, ...]
+
+    def exit_status(self, library: str) -> int:
+        """What the program's status would be without Parley."""
+        if isinstance(self.cause, str):
+            return int(self.cause) if self.cause.isdigit() else 2 if library == "go" else 1
+        if library == "java" and self.cause != SIGKILL:
+            return 128 + self.cause
+        has_handler = self.style == "careful" or (self.style, library) == ("guide", "go")
+        return 0 if has_handler else -self.cause
+
+
+# A bad value can also cause an orderly ending, for example through a liveness probe. The gate tries only the first value of a row.
+# fmt: off
+ENDINGS = (
+    #                                          Python   Node.js  Java     Go
+    Ending("kill",        "plain",   SIGKILL, KILLED,  KILLED,  KILLED,  KILLED,  (BAD,)),
+    Ending("exit_1",      "plain",   "1",     FAILURE, FAILURE, UNKNOWN, KILLED,  (BAD,)),
+    Ending("exit_1",      "careful", "1",     FAILURE, FAILURE, UNKNOWN, UNKNOWN, (BAD,)),
+    Ending("recycling",   "plain",   "0",     ORDERLY, ORDERLY, UNKNOWN, KILLED,  (GOOD, BAD)),
+    Ending("recycling",   "careful", "0",     ORDERLY, ORDERLY, UNKNOWN, UNKNOWN, (GOOD, BAD)),
+    Ending("sigterm",     "guide",   SIGTERM, ORDERLY, ORDERLY, ORDERLY, ORDERLY, (GOOD,)),
+    Ending("sigterm",     "plain",   SIGTERM, ORDERLY, ORDERLY, ORDERLY, KILLED,  (GOOD, BAD)),
+    Ending("sigterm",     "careful", SIGTERM, ORDERLY, ORDERLY, ORDERLY, UNKNOWN, (GOOD, BAD)),
+    Ending("sigint",      "plain",   SIGINT,  ORDERLY, ORDERLY, ORDERLY, KILLED,  (GOOD,)),
+    Ending("sigint",      "careful", SIGINT,  ORDERLY, ORDERLY, ORDERLY, UNKNOWN, (GOOD,)),
+    Ending("exception",   "guide",   "crash", FAILURE, FAILURE, FAILURE, FAILURE, (BAD,)),
+    Ending("exception",   "plain",   "crash", FAILURE, FAILURE, FAILURE, KILLED,  (BAD,)),
+    Ending("exception",   "careful", "crash", FAILURE, FAILURE, FAILURE, FAILURE, (BAD,)),
+)
+# fmt: on
+
+
+def with_pool(pool: int) -> Json:
+    """Java's guide has another name for it."""
+    return {"db.pool": pool, "db.max-size": pool}
+
+
+def has_printed(program: Program, pool: int) -> bool:
+    return any(line.endswith(f" {pool}") for line in program.lines)
+
+
+def supervise(ending: Ending, kind: str, pool: int, successor: str, trial: Trial) -> None:
+    def start(name: str) -> Program:
+        executable = "guide" if ending.style == "guide" else "mortal"
+        return trial.program(executable, [trial.app, ending.style], PARLEY_CLIENT=name)
+
+    trial.set(with_pool(STABLE) | {"db.timeout": "30s"})
+    with STARTS:
+        fleet = {name: start(name) for name in (f"{trial.app}-a", f"{trial.app}-b")}
+        eventually("the programs have started", True, lambda: all(has_printed(each, STABLE) for each in fleet.values()))
+    rollout, ended = trial.roll_out(with_pool(pool), STAGE), 0
+    deadline = time.monotonic() + 3 * LIMIT_SECONDS
+    while (result := trial.cluster.call("GET", rollout))["state"] == "running":
+        require(time.monotonic() < deadline, f"the roll-out is still running after {ended} endings: {result}")
+        canaries = [name for name, program in fleet.items() if has_printed(program, pool) and (pool == BAD or not ended)]
+        time.sleep(LIFE_SECONDS)
+        for name in canaries:
+            expect("the exit status", ending.exit_status(trial.library), fleet.pop(name).end(ending.cause))
+            ended += 1
+            # A reported failure must stop the roll-out without the help of a restart.
+            if successor != "none" and kind != FAILURE:
+                heir = name if successor == "same" else f"{trial.app}-{ended}"
+                fleet[heir] = start(heir)
+
+    allowed = ("finished",) if pool == GOOD else ("stopped",) if kind == FAILURE else ("stopped", "paused")
+    require(ended and result["state"] in allowed, f"after {ended} endings, the roll-out is not {' or '.join(allowed)}: {result}")
+    if pool == BAD and kind != ORDERLY:
+        expect("the number of the first instances that got the value", 1, sum(has_printed(each, BAD) for each in trial.programs[:2]))
+
+
+def ending_cases(library: str, exhaustive: bool, released: bool) -> dict[str, Callable[[Trial], None]]:
+    cases: dict[str, Callable[[Trial], None]] = {}
+    for row, ending in enumerate(ENDINGS):
+        kind = UNKNOWN if released else getattr(ending, library)
+        for pool in ending.values if exhaustive else ending.values[:1]:
+            # A kill may stop a good roll-out.
+            if (pool == GOOD and (kind == KILLED or released)) or (released and ending.style == "guide"):
+                continue
+            # Without a successor, the other instance takes over only if the ending was reported as orderly.
+            successors = ["none"] if kind == FAILURE else ["same", "new", "none"] if (kind, pool) == (ORDERLY, GOOD) else ["same", "new"]
+            for successor in successors if exhaustive else [successors[(row + 1) % len(successors)]]:
+                name = f"ending_{ending.name}_{ending.style}_{'good' if pool == GOOD else 'bad'}_{successor}"
+                cases[name] = partial(supervise, ending, kind, pool, successor)
+    return cases
