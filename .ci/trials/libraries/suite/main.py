@@ -139,8 +139,8 @@ def run_suite(libraries: list[str], only: str, exhaustive: bool, release: str, w
         cluster.call("PUT", "/v1/config/orders/prod/db/pool", 20)
         print(f"the libraries and the cluster are ready after {time.monotonic() - began:.0f} s")
         advance(select((*(SLOW_CASES if exhaustive else ()), *CASES)), CASES_AT_ONCE)
+        advance(select_generated(lambda library: ending_cases(library, exhaustive, bool(release))), ENDINGS_AT_ONCE)
         if exhaustive:
-            advance(select_generated(lambda library: ending_cases(library, exhaustive, bool(release))), ENDINGS_AT_ONCE)
             subprocess.run(".ci/trials/libraries/install-servers", check=True)
             advance(select_generated(lambda library: server_cases(library, bool(release))), CASES_AT_ONCE)
         for event, cases in EVENTS.items():
