@@ -24,6 +24,8 @@ const OBSERVER = Symbol.for("parley.observer");
 /** @type {Map<Reporter, "open" | "closed">} */
 const reporters = new Map();
 let signalledAt = -Infinity;
+/** A handler from `prependOnceListener` is already gone when the library's listener runs. */
+let hasJustLostHandler = false;
 /** @type {Ending["uncaught"]} */
 let uncaught;
 
@@ -36,8 +38,17 @@ const isStopRequested = () => performance.now() - signalledAt < STOP_PERIOD;
  * @type {(reporter: Reporter, state: "open" | "closed" | undefined) => void}
  */
 function subscribe(reporter, state) {
-  if (state) reporters.set(reporter, state);
-  else reporters.delete(reporter);
+  if (state) {
+    reporters.set(reporter, state);
+    updateListeners();
+  } else {
+    reporters.delete(reporter);
+    // Node.js drops a pending signal with its last listener, so the event loop must poll once more.
+    setImmediate(setImmediate, updateListeners);
+  }
+}
+
+function updateListeners() {
   const wantsSignals = isMainThread && [...reporters.values()].includes("open");
   listen("exit", onExit, reporters.size > 0);
   listen("uncaughtExceptionMonitor", onUncaught, reporters.size > 0);
@@ -54,11 +65,14 @@ function listen(event, listener, isWanted) {
 }
 
 /** Removes itself first, because packages such as signal-exit end the process only if theirs is the only listener. */
-function onSignal(/** @type {NodeJS.Signals} */ signal) {
+function onSignal(/** @type {NodeJS.Signals} */ signal, /** @type {number | undefined} */ number) {
   signalledAt = performance.now();
+  // The program's own `process.emit` passes no number, and has no default action.
+  if (number === undefined) return;
   listen(signal, onSignal, false);
+  const isHandled = hasJustLostHandler || process.listeners(signal).some((listener) => !(OBSERVER in listener));
   // The first process of a container ignores a signal that it does not handle.
-  if (process.pid === 1 || process.listeners(signal).some((listener) => !(OBSERVER in listener))) return;
+  if (isHandled || process.pid === 1) return;
   const raise = () => {
     listen(signal, onSignal, false);
     process.kill(process.pid, signal);
@@ -70,9 +84,10 @@ Object.assign(onSignal, { [OBSERVER]: true });
 
 /** A handler that removes itself may be about to raise the signal again. */
 function onListenerRemoved(/** @type {NodeJS.Signals} */ event, /** @type {Function} */ listener) {
-  if (STOP_SIGNALS.includes(event) && !(OBSERVER in listener) && process.listenerCount(event) === 0) {
-    listen(event, onSignal, true);
-  }
+  if (!STOP_SIGNALS.includes(event) || OBSERVER in listener) return;
+  hasJustLostHandler = true;
+  process.nextTick(() => (hasJustLostHandler = false));
+  if (process.listenerCount(event) === 0) listen(event, onSignal, true);
 }
 
 /** @param {unknown} thrown */

@@ -7,6 +7,7 @@ const { it } = require("node:test");
 const { fakeNode } = require("./fake-node.js");
 
 const TERMINATE = "process.kill(process.pid, 'SIGTERM')";
+const EXIT_LATER = "() => setTimeout(process.exit, 1000, 7)";
 const LIKE_SIGNAL_EXIT = `process.on("SIGTERM", function handle() {
   if (process.listenerCount("SIGTERM") > 1) return;
   process.off("SIGTERM", handle);
@@ -18,6 +19,8 @@ for (const [name, program, status, report, isStable = false] of [
   ["a crash with code 0", "process.on('uncaughtException', () => process.exit(0)); throw new Error()", 0, "rejected"],
   ["the end of the event loop", "await client.close()", 0, "orderly"],
   ["a handler that exits with 1", `process.once("SIGTERM", () => process.exit(1)); ${TERMINATE}`, 1, "orderly"],
+  ["a handler that runs first", `process.prependOnceListener("SIGTERM", ${EXIT_LATER}); ${TERMINATE}`, 7, "orderly"],
+  ["a signal that is only emitted", `process.on("SIGINT", ${EXIT_LATER}); process.emit("SIGINT")`, 7, "orderly"],
   ["a handler that acts only if it is alone", `${LIKE_SIGNAL_EXIT}; ${TERMINATE}`, "SIGTERM", "orderly"],
   [
     "a handler that closes and raises the signal again",
@@ -39,3 +42,12 @@ for (const [name, program, status, report, isStable = false] of [
     assert.deepEqual([code ?? signal, reported], [status, report]);
   });
 }
+
+it("does not lose a signal that arrives as a roll-out ends", async () => {
+  const source = `const { subscribe } = require(${JSON.stringify(require.resolve("../src/ending.js"))});
+    const reporter = {};
+    subscribe(reporter, "open");
+    ${TERMINATE};
+    subscribe(reporter, undefined);`;
+  assert.deepEqual(await once(spawn(process.execPath, ["-e", source], { stdio: "ignore" }), "exit"), [null, "SIGTERM"]);
+});

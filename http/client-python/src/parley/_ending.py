@@ -80,9 +80,9 @@ class _Observer:
         self._installed = True
         if main := sys._current_frames().get(threading.main_thread().ident or 0):
             self._outermost = list(traceback.walk_stack(main))[-1][0]
-        sys.exit = _observed(sys.exit, self._before_sys_exit)
-        os._exit = _observed(os._exit, self._before_os_exit)
-        atexit.register(lambda: self._report(self.at_exit()))
+        sys.exit = _ObservedExit("sys", "exit", self._before_sys_exit)
+        os._exit = _ObservedExit("os", "_exit", self._before_os_exit)
+        atexit.register(self._finish)
 
     def subscribe(self, reporter: Reporter, wanted: bool) -> None:
         """A binding subscribes only while a roll-out may need to know how the process ends."""
@@ -106,6 +106,12 @@ class _Observer:
             return Ending(failure=sys.last_value)
         return self._requested
 
+    def _finish(self) -> None:
+        ending = self.at_exit()
+        # The frame would keep the program's globals from being finalized, and so its files from being flushed.
+        self._outermost = None
+        self._report(ending)
+
     def _before_sys_exit(self, status: object = None) -> None:
         # In another thread, sys.exit ends only that thread.
         if threading.current_thread() is threading.main_thread():
@@ -127,16 +133,22 @@ class _Observer:
         self._sigterm.arm(False)
 
 
-def _observed(end: Callable[..., NoReturn], before: Callable[..., None]) -> Callable[..., NoReturn]:
-    def call(*args: Any, **kwargs: Any) -> NoReturn:
-        with contextlib.suppress(BaseException):
-            before(*args, **kwargs)
-        end(*args, **kwargs)
+class _ObservedExit:
+    """Unlike a function, and like the built-in that it replaces, this does not become a method in a class."""
 
-    functools.update_wrapper(call, end)
-    # Pickle, which sends a function to a pool's worker, looks the function up by its module and name.
-    call.__module__ = "sys" if end is sys.exit else "os"
-    return call
+    def __init__(self, module: str, name: str, before: Callable[..., None]) -> None:
+        end: Callable[..., NoReturn] = getattr(sys.modules[module], name)
+        functools.update_wrapper(self, end, updated=())
+        self.__module__, self._name, self._before, self._end = module, name, before, end
+
+    def __call__(self, *args: Any, **kwargs: Any) -> NoReturn:
+        with contextlib.suppress(BaseException):
+            self._before(*args, **kwargs)
+        self._end(*args, **kwargs)
+
+    def __reduce__(self) -> str:
+        """Pickle, which sends a function to a pool's worker, looks the function up by its module and name."""
+        return self._name
 
 
 observer = _Observer()

@@ -5,6 +5,7 @@ handler is therefore armed only during roll-outs. These begin on another thread,
 so the handler is registered once, and the interpreter's C API switches between it and the default action.
 """
 
+import _signal  # type: ignore[import-not-found]
 import contextlib
 import os
 import signal
@@ -12,9 +13,26 @@ import threading
 from collections.abc import Callable
 
 
+class _Handler(int):
+    """Equals SIG_DFL, so `signal.signal` and `signal.getsignal` return SIG_DFL in its place.
+
+    Programs decide by the previous handler whether to install their own, and whether theirs must end the process.
+    """
+
+    report: Callable[[], None]
+
+    def __call__(self, *_: object) -> None:
+        signal.signal(signal.SIGTERM, signal.SIG_DFL)
+        try:
+            self.report()
+        finally:
+            os.kill(os.getpid(), signal.SIGTERM)
+
+
 class Sigterm:
     def __init__(self, report: Callable[[], None]) -> None:
-        self._report = report
+        self._handler = _Handler(signal.SIG_DFL)
+        self._handler.report = report
         self._native_handler: int | None = None
 
     def install(self) -> None:
@@ -28,7 +46,7 @@ class Sigterm:
             self._get = PYFUNCTYPE(c_void_p, c_int)(("PyOS_getsig", pythonapi))
             self._set = PYFUNCTYPE(c_void_p, c_int, c_void_p)(("PyOS_setsig", pythonapi))
             if self._get(signal.SIGTERM) is None:
-                signal.signal(signal.SIGTERM, self._handle)
+                _signal.signal(signal.SIGTERM, self._handler)
                 self._native_handler = self._set(signal.SIGTERM, None)
 
     def arm(self, armed: bool) -> None:
@@ -40,13 +58,4 @@ class Sigterm:
                 self._set(signal.SIGTERM, self._native_handler if callable(handler) else handler)
 
     def _is_ours(self) -> bool:
-        return signal.getsignal(signal.SIGTERM) == self._handle
-
-    def _handle(self, *_: object) -> None:
-        # A program's handler may call the one that it has replaced, and expects to go on.
-        if self._is_ours():
-            signal.signal(signal.SIGTERM, signal.SIG_DFL)
-            try:
-                self._report()
-            finally:
-                os.kill(os.getpid(), signal.SIGTERM)
+        return _signal.getsignal(signal.SIGTERM) is self._handler
