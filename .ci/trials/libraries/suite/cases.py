@@ -2,6 +2,7 @@
 
 import re
 import threading
+from collections.abc import Iterator
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 from programs import Json
@@ -72,9 +73,11 @@ def failed_callback(trial: Trial) -> None:
     eventually("the instance's state", ["current"], lambda: [instance["state"] for instance in trial.instances()])
 
 
-def hanging_callback(trial: Trial) -> None:
+def hanging_callback(trial: Trial) -> Iterator[None]:
     adapter = trial.bound(FIRST)
     trial.set({"note": "hang"})
+    # The other cases run during the 30 seconds that a callback may take.
+    yield
     eventually("a warning gives the cause", True, lambda: "has not returned" in adapter.log())
     eventually("the list of instances gives the cause", True, lambda: "has not returned" in str(trial.instances()))
 
@@ -275,10 +278,9 @@ def service_late_failure(trial: Trial) -> None:
     eventually("the pools", [20, 20, 20], lambda: [service.pool() for service in services])
 
 
-SLOW_CASES = (hanging_callback,)
-
 # The slowest cases come first.
 CASES = (
+    hanging_callback,
     service_late_failure,
     lock_contention,
     failed_callback,

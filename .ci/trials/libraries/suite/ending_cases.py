@@ -1,4 +1,7 @@
-"""The table of endings. A supervisor ends each process that gets a bad value, or the first one that gets a good value, and replaces it."""
+"""The table of endings. A supervisor ends each process that gets a bad value, or the first one that gets a good value, and replaces it.
+
+With a good value, the program from a guide goes through a whole deployment.
+"""
 
 import threading
 import time
@@ -42,7 +45,7 @@ class Ending:
         return 0 if has_handler else -self.cause
 
 
-# A bad value can also cause an orderly ending, for example through a liveness probe. The gate tries only the first value of a row.
+# A bad value can also cause an orderly ending, for example through a liveness probe.
 # fmt: off
 ENDINGS = (
     #                                          Python   Node.js  Java     Go
@@ -62,6 +65,9 @@ ENDINGS = (
 )
 # fmt: on
 
+# Without --all, only these cases run. The last one exists only for the libraries that cannot see an exit code.
+QUICK_CASES = ("ending_sigterm_guide_good_new", "ending_exception_guide_bad_none", "ending_exit_1_careful_bad_same")
+
 
 def with_pool(pool: int) -> Json:
     """Java's guide has another name for it."""
@@ -73,27 +79,40 @@ def has_printed(program: Program, pool: int) -> bool:
 
 
 def supervise(ending: Ending, kind: str, pool: int, successor: str, trial: Trial) -> None:
+    ended = 0
+
     def start(name: str) -> Program:
         executable = "guide" if ending.style == "guide" else "mortal"
         return trial.program(executable, [trial.app, ending.style], PARLEY_CLIENT=name)
+
+    def replace(name: str) -> None:
+        nonlocal ended
+        expect("the exit status", ending.exit_status(trial.library), fleet.pop(name).end(ending.cause))
+        ended += 1
+        if successor != "none":
+            heir = name if successor == "same" else f"{trial.app}-{ended}"
+            fleet[heir] = start(heir)
+            eventually("the successor has started", True, lambda: bool(fleet[heir].lines))
 
     trial.set(with_pool(STABLE) | {"db.timeout": "30s"})
     with STARTS:
         fleet = {name: start(name) for name in (f"{trial.app}-a", f"{trial.app}-b")}
         eventually("the programs have started", True, lambda: all(has_printed(each, STABLE) for each in fleet.values()))
-    rollout, ended = trial.roll_out(with_pool(pool), STAGE), 0
+    # A reported failure must stop the roll-out without the help of a restart, or of the stage's end.
+    rollout = trial.roll_out(with_pool(pool), "1h" if kind == FAILURE else STAGE)
+    is_deployment = ending.style == "guide" and pool == GOOD and successor != "none"
     deadline = time.monotonic() + 3 * LIMIT_SECONDS
     while (result := trial.cluster.call("GET", rollout))["state"] == "running":
         require(time.monotonic() < deadline, f"the roll-out is still running after {ended} endings: {result}")
-        canaries = [name for name, program in fleet.items() if has_printed(program, pool) and (pool == BAD or not ended)]
+        due = [name for name, program in fleet.items() if has_printed(program, pool) and (pool == BAD or not ended)]
+        if due and is_deployment:
+            due += fleet.keys() - due
         time.sleep(LIFE_SECONDS)
-        for name in canaries:
-            expect("the exit status", ending.exit_status(trial.library), fleet.pop(name).end(ending.cause))
-            ended += 1
-            # A reported failure must stop the roll-out without the help of a restart.
-            if successor != "none" and kind != FAILURE:
-                heir = name if successor == "same" else f"{trial.app}-{ended}"
-                fleet[heir] = start(heir)
+        for name in due:
+            replace(name)
+    # A cluster has room for only so many unfinished roll-outs.
+    if result["state"] == "paused":
+        trial.cluster.call("POST", f"{rollout}:abort")
 
     allowed = ("finished",) if pool == GOOD else ("stopped",) if kind == FAILURE else ("stopped", "paused")
     require(ended and result["state"] in allowed, f"after {ended} endings, the roll-out is not {' or '.join(allowed)}: {result}")
@@ -103,15 +122,16 @@ def supervise(ending: Ending, kind: str, pool: int, successor: str, trial: Trial
 
 def ending_cases(library: str, exhaustive: bool, released: bool) -> dict[str, Callable[[Trial], None]]:
     cases: dict[str, Callable[[Trial], None]] = {}
-    for row, ending in enumerate(ENDINGS):
+    for ending in ENDINGS:
         kind = UNKNOWN if released else getattr(ending, library)
-        for pool in ending.values if exhaustive else ending.values[:1]:
+        for pool in ending.values:
             # A kill may stop a good roll-out.
             if (pool == GOOD and (kind == KILLED or released)) or (released and ending.style == "guide"):
                 continue
             # Without a successor, the other instance takes over only if the ending was reported as orderly.
             successors = ["none"] if kind == FAILURE else ["same", "new", "none"] if (kind, pool) == (ORDERLY, GOOD) else ["same", "new"]
-            for successor in successors if exhaustive else [successors[(row + 1) % len(successors)]]:
+            for successor in successors:
                 name = f"ending_{ending.name}_{ending.style}_{'good' if pool == GOOD else 'bad'}_{successor}"
-                cases[name] = partial(supervise, ending, kind, pool, successor)
+                if exhaustive or name in QUICK_CASES:
+                    cases[name] = partial(supervise, ending, kind, pool, successor)
     return cases

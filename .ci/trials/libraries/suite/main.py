@@ -15,7 +15,7 @@ from collections.abc import Callable, Iterable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from cases import CASES, SLOW_CASES
+from cases import CASES
 from cluster import Cluster
 from ending_cases import ending_cases
 from server_cases import server_cases
@@ -138,8 +138,10 @@ def run_suite(libraries: list[str], only: str, exhaustive: bool, release: str, w
         installed = [library for library, installation in installations.items() if installation.result()]
         cluster.call("PUT", "/v1/config/orders/prod/db/pool", 20)
         print(f"the libraries and the cluster are ready after {time.monotonic() - began:.0f} s")
-        advance(select((*(SLOW_CASES if exhaustive else ()), *CASES)), CASES_AT_ONCE)
-        advance(select_generated(lambda library: ending_cases(library, exhaustive, bool(release))), ENDINGS_AT_ONCE)
+        selected = select(CASES)
+        while any(run.passed is None for run in selected):
+            advance(selected, CASES_AT_ONCE)
+        advance(select_generated(lambda library: ending_cases(library, exhaustive or bool(release), bool(release))), ENDINGS_AT_ONCE)
         if exhaustive:
             subprocess.run(".ci/trials/libraries/install-servers", check=True)
             advance(select_generated(lambda library: server_cases(library, bool(release))), CASES_AT_ONCE)
@@ -162,7 +164,7 @@ def run_suite(libraries: list[str], only: str, exhaustive: bool, release: str, w
 def main() -> int:
     parser = argparse.ArgumentParser(prog=".ci/trials/libraries/try")
     parser.add_argument("--only", default="", metavar="REGEX", help="run only the cases whose names match")
-    parser.add_argument("--all", action="store_true", help="add the slow cases, all combinations of endings, and real servers")
+    parser.add_argument("--all", action="store_true", help="add the whole table of endings, and real servers")
     parser.add_argument("--release", default="", metavar="COMMIT", help="try only crashing values, with the libraries of this release")
     parser.add_argument("libraries", nargs="*", metavar="|".join(LIBRARIES))
     arguments = parser.parse_args()

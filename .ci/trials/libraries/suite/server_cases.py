@@ -37,7 +37,7 @@ PM2 = "{pm2}-runtime start {installed}/worker.cjs"
 SERVERS = {
     "gunicorn": Server("python", GUNICORN, "--max-requests 15", SIGHUP, inherits_binding=False),
     "gunicorn_preload": Server("python", f"{GUNICORN} --preload", "--max-requests 15", SIGHUP),
-    "uwsgi": Server("python", UWSGI, stop=SIGINT),
+    "uwsgi": Server("python", UWSGI, stop=SIGINT, inherits_binding=False),
     "uwsgi_master": Server("python", f"{UWSGI} --master --processes 2", "--max-requests 15", SIGHUP, SIGINT),
     "uwsgi_threads": Server("python", f"{UWSGI} --master --processes 2 --enable-threads", "--max-requests 15", SIGHUP, SIGINT),
     "celery": Server("python", CELERY, "--max-tasks-per-child 3", producer="/usr/bin/python3 -m tasks"),
@@ -109,6 +109,13 @@ def serve(server: Server, event: str, trial: Trial) -> None:
         result = trial.cluster.call("GET", rollout)
         require((result["state"] == "finished") == (pool == GOOD), f"the roll-out ended wrongly: {result}")
         require(pool == BAD or workers_with(GOOD) > before, "no worker was replaced")
+        if result["state"] == "paused":
+            trial.cluster.call("POST", f"{rollout}:abort")
+        # Without a master, nothing restarts uWSGI.
+        if pool == BAD and server.command != UWSGI:
+            uses.write_text("")
+            eventually("the workers have recovered", True, lambda: workers_with(STABLE) >= (1 if server.command == PM2 else 2))
+            process.end(server.stop)
     finally:
         # The workers of pm2 are not in its process group.
         if server.library == "node":
