@@ -3,9 +3,11 @@
 With a good value, the program from a guide goes through a whole deployment.
 """
 
+import re
 import threading
 import time
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
 from signal import SIGINT, SIGKILL, SIGTERM, Signals
@@ -65,8 +67,8 @@ ENDINGS = (
 )
 # fmt: on
 
-# Without --all, only these cases run. The last one exists only for the libraries that cannot see an exit code.
-QUICK_CASES = ("ending_sigterm_guide_good_new", "ending_exception_guide_bad_none", "ending_exit_1_careful_bad_same")
+# Without --all, only these cases run. A crash loop tests the cluster's rules, so the language that starts fastest is enough.
+QUICK_CASES = re.compile(r"ending_sigterm_guide_good_new|ending_exception_guide_bad|go ending_exit_1_careful_bad_same")
 
 
 def with_pool(pool: int) -> Json:
@@ -80,19 +82,32 @@ def has_printed(program: Program, pool: int) -> bool:
 
 def supervise(ending: Ending, kind: str, pool: int, successor: str, trial: Trial) -> None:
     ended = 0
+    first_canary = threading.Lock()
+
+    def end_as_canary(program: Program) -> None:
+        """Has its own thread, so that no slow request or start lets a canary outlive the stage."""
+        while program.exit_status() is None and not has_printed(program, pool):
+            time.sleep(0.2)
+        if pool == BAD or first_canary.acquire(blocking=False):
+            time.sleep(LIFE_SECONDS)
+            with suppress(BrokenPipeError):
+                program.tell(ending.cause)
 
     def start(name: str) -> Program:
-        executable = "guide" if ending.style == "guide" else "mortal"
-        return trial.program(executable, [trial.app, ending.style], PARLEY_CLIENT=name)
+        program = trial.program("guide" if ending.style == "guide" else "mortal", [trial.app, ending.style], PARLEY_CLIENT=name)
+        threading.Thread(target=end_as_canary, args=[program], daemon=True).start()
+        return program
 
     def replace(name: str) -> None:
         nonlocal ended
-        expect("the exit status", ending.exit_status(trial.library), fleet.pop(name).end(ending.cause))
+        del fleet[name]
         ended += 1
         if successor != "none":
             heir = name if successor == "same" else f"{trial.app}-{ended}"
             fleet[heir] = start(heir)
-            eventually("the successor has started", True, lambda: bool(fleet[heir].lines))
+            if ending.style == "guide" and pool == GOOD and ended == 1:
+                eventually("the successor has started", True, lambda: bool(fleet[heir].lines))
+                next(program for other, program in fleet.items() if other != heir).end(ending.cause)
 
     trial.set(with_pool(STABLE) | {"db.timeout": "30s"})
     with STARTS:
@@ -100,22 +115,19 @@ def supervise(ending: Ending, kind: str, pool: int, successor: str, trial: Trial
         eventually("the programs have started", True, lambda: all(has_printed(each, STABLE) for each in fleet.values()))
     # A reported failure must stop the roll-out without the help of a restart, or of the stage's end.
     rollout = trial.roll_out(with_pool(pool), "1h" if kind == FAILURE else STAGE)
-    is_deployment = ending.style == "guide" and pool == GOOD and successor != "none"
     deadline = time.monotonic() + 3 * LIMIT_SECONDS
     while (result := trial.cluster.call("GET", rollout))["state"] == "running":
         require(time.monotonic() < deadline, f"the roll-out is still running after {ended} endings: {result}")
-        due = [name for name, program in fleet.items() if has_printed(program, pool) and (pool == BAD or not ended)]
-        if due and is_deployment:
-            due += fleet.keys() - due
-        time.sleep(LIFE_SECONDS)
-        for name in due:
+        time.sleep(1)
+        for name in [name for name, program in fleet.items() if program.exit_status() is not None]:
             replace(name)
     # A cluster has room for only so many unfinished roll-outs.
     if result["state"] == "paused":
         trial.cluster.call("POST", f"{rollout}:abort")
 
     allowed = ("finished",) if pool == GOOD else ("stopped",) if kind == FAILURE else ("stopped", "paused")
-    require(ended and result["state"] in allowed, f"after {ended} endings, the roll-out is not {' or '.join(allowed)}: {result}")
+    require((ended or pool == BAD) and result["state"] in allowed, f"after {ended} endings, the roll-out is not {' or '.join(allowed)}: {result}")
+    eventually("the exit statuses", {ending.exit_status(trial.library)}, lambda: {each.exit_status() for each in trial.programs} - {None})
     if pool == BAD and kind != ORDERLY:
         expect("the number of the first instances that got the value", 1, sum(has_printed(each, BAD) for each in trial.programs[:2]))
 
@@ -132,6 +144,6 @@ def ending_cases(library: str, exhaustive: bool, released: bool) -> dict[str, Ca
             successors = ["none"] if kind == FAILURE else ["same", "new", "none"] if (kind, pool) == (ORDERLY, GOOD) else ["same", "new"]
             for successor in successors:
                 name = f"ending_{ending.name}_{ending.style}_{'good' if pool == GOOD else 'bad'}_{successor}"
-                if exhaustive or name in QUICK_CASES:
+                if exhaustive or QUICK_CASES.search(f"{library} {name}"):
                     cases[name] = partial(supervise, ending, kind, pool, successor)
     return cases

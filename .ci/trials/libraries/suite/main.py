@@ -27,7 +27,7 @@ LIBRARIES = ("python", "node", "go", "java")
 # More cases at once would starve the nodes on two cores.
 CASES_AT_ONCE = 10
 # These cases mostly wait for a stage to end.
-ENDINGS_AT_ONCE = 24
+ENDINGS_AT_ONCE = 20
 
 Case = Callable[[Trial], Parts | None]
 

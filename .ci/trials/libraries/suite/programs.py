@@ -64,6 +64,9 @@ class Program:
         self.tell(cause)
         return self._process.wait(LIMIT_SECONDS)
 
+    def exit_status(self) -> int | None:
+        return self._process.poll()
+
     def kill(self) -> None:
         if self._process.poll() is None:
             os.killpg(self._process.pid, signal.SIGKILL)
