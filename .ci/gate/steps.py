@@ -8,6 +8,7 @@ ALWAYS, TRIAL, WITH_ALL, ON_DEMAND = When.ALWAYS, When.TRIAL, When.WITH_ALL, Whe
 SHORT_LIVED = "export PARLEY_JAVA_OPTIONS='-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining';"
 # Trials use the images' program, because a new jar's launcher would train the JVM in the background, on both cores.
 PROGRAM = "PARLEY=target/program/parley"
+LIBRARIES = f"{SHORT_LIVED} {PROGRAM} .ci/trials/libraries/try"
 IMAGES_LOCK = "flock -o target/ci/images.lock"
 BASE_IMAGE = f"{IMAGES_LOCK} sh -c 'docker/engine && docker/base-image'"
 # Maven tests every module even after a failure, so that one run shows all failures. It then exits with 0.
@@ -109,11 +110,12 @@ def table(repetitions: bool) -> list[Step]:
         Step("kubelet", TRIAL, "alone", "a", 60, f"{PROGRAM} .ci/trials/kubelet/try{' --all' if repetitions else ''}",
              needs=("kubelet-tools", "images", "program"),
              inputs=(*IMAGE_FILES, *MANIFESTS, "docs/examples/orders/*", "docs/guides/containers.md", *packages("http.cli.kubernetes"))),
-        Step("libraries", TRIAL, "alone", "a", 15, f"{SHORT_LIVED} {PROGRAM} .ci/trials/libraries/try",
+        Step("libraries", TRIAL, "alone", "a", 30 if repetitions else 15, f"{LIBRARIES}{' --all' if repetitions else ''}",
              needs=("library-checks", "program"),
-             inputs=(*CANARIES, "http/client*", "docs/guides/go.md", "docs/guides/nodejs.md", "docs/guides/python.md")),
+             inputs=(*CANARIES, "http/client*", "docs/guides/go.md", "docs/guides/nodejs.md", "docs/guides/python.md",
+                     "docs/reference/java.md")),
 
-        Step("patroni", WITH_ALL, "alone", "a", 25, f"{SHORT_LIVED} {PROGRAM} .ci/trials/clients/try login", needs=("program",)),
+        Step("old-libraries", WITH_ALL, "alone", "a", 20, f"{LIBRARIES} --all --release d8884408", needs=("program",)),
         Step("etcd-tests", WITH_ALL, "alone", "a", 90, f"{PROGRAM} .ci/trials/etcd-tests/try", needs=("program",)),
         Step("leaks", WITH_ALL, "alone", "a", 45, f"{PROGRAM} .ci/trials/leaks/try", needs=("program",)),
         Step("release", WITH_ALL, "alone", "a", 30, ".ci/trials/release/try"),
