@@ -97,6 +97,9 @@ class Cluster:
                 if 200 <= status < 300:
                     return json.loads(text or "null")
                 require(status >= 500 and time.monotonic() < deadline, f"{method} {target}: {status} {text}")
+                # On a busy machine a vote can time out, and the same key would only replay that refusal.
+                if "too-few-votes" in text:
+                    headers["Idempotency-Key"] = str(uuid.uuid4())
             time.sleep(0.2)
 
     def _send(self, node: int, method: str, target: str, body: bytes | None, headers: dict[str, str]) -> tuple[int, str]:

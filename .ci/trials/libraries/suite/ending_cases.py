@@ -68,7 +68,7 @@ ENDINGS = (
 # fmt: on
 
 # Without --all, only these cases run. A crash loop tests the cluster's rules, so the language that starts fastest is enough.
-QUICK_CASES = re.compile(r"ending_sigterm_guide_good_new|ending_exception_guide_bad|go ending_exit_1_careful_bad_same")
+QUICK_CASES = re.compile(r"ending_sigterm_guide_good_same|ending_exception_guide_bad|go ending_exit_1_careful_bad_same")
 
 
 def with_pool(pool: int) -> Json:
@@ -126,7 +126,10 @@ def supervise(ending: Ending, kind: str, pool: int, successor: str, trial: Trial
         trial.cluster.call("POST", f"{rollout}:abort")
 
     allowed = ("finished",) if pool == GOOD else ("stopped",) if kind == FAILURE else ("stopped", "paused")
-    require((ended or pool == BAD) and result["state"] in allowed, f"after {ended} endings, the roll-out is not {' or '.join(allowed)}: {result}")
+    require(
+        (ended or pool == BAD) and result["state"] in allowed,
+        f"after {ended} endings, the roll-out is not {' or '.join(allowed)}: {result}",
+    )
     eventually("the exit statuses", {ending.exit_status(trial.library)}, lambda: {each.exit_status() for each in trial.programs} - {None})
     if pool == BAD and kind != ORDERLY:
         expect("the number of the first instances that got the value", 1, sum(has_printed(each, BAD) for each in trial.programs[:2]))
