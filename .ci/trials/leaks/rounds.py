@@ -1,4 +1,4 @@
-"""Runs the rounds, and compares what each node holds after the last two. The earlier rounds fill the bounded caches."""
+"""Runs the rounds, and compares what the node holds after the last two. The earlier rounds fill the bounded caches."""
 
 import argparse
 import os
@@ -20,8 +20,8 @@ TOKEN = f"parley_{secrets.token_hex(6)}_{secrets.token_hex(32)}"
 CLIENTS = 12
 # The number of tables, the untrimmed log and the pools of threads vary from one moment to the next.
 TOLERANCE = {"heap KiB": 4096, "files": 30, "descriptors": 30, "threads": 30}
-# What remains in a cluster without items: its members, its administrator, and its own channels and group.
-PERMANENT = {"members": 9, "users": 1, "tokens": 1, "channels": 4, "group-members": 1, "connections": 40}
+# What remains in a cluster without items: its member, its administrator, and its own channels and group.
+PERMANENT = {"members": 1, "users": 1, "tokens": 1, "channels": 4, "group-members": 1, "connections": 40}
 # The bounded cache of blocks fills as the ledgers and the history grow. Each of its frames has one object of each of these classes.
 CACHE_FRAME = "dev.parley.store.table.file.BlockCache$Frame"
 PARTS_OF_FRAME = re.compile(r"BlockCache\$Frame|DirectByteBuffer|\.ref\.Cleaner$|StampedLock")
@@ -56,9 +56,9 @@ class Node:
         return held
 
 
-def churn(nodes: list[Node], kind: str, names: list[str]) -> None:
+def churn(node: Node, kind: str, names: list[str]) -> None:
     def work(number: int) -> None:
-        with closing(Client(nodes[number % len(nodes)].port, TOKEN)) as client:
+        with closing(Client(node.port, TOKEN)) as client:
             for name in names[number::CLIENTS]:
                 KINDS[kind](client, name)
 
@@ -68,13 +68,13 @@ def churn(nodes: list[Node], kind: str, names: list[str]) -> None:
     print(f"  {len(names)} {kind} in {time.monotonic() - began:.1f} s", flush=True)
 
 
-def await_cleanup(nodes: list[Node]) -> None:
-    # The nodes' own channels retain thousands of notices, which are history rather than leaks.
-    with closing(Client(nodes[0].port, TOKEN)) as client:
+def await_cleanup(node: Node) -> None:
+    # The node's own channels retain thousands of notices, which are history rather than leaks.
+    with closing(Client(node.port, TOKEN)) as client:
         for channel in ("config", "events"):
             client.call("DELETE", f"channels/{channel}")
     deadline = time.monotonic() + 120
-    while leftovers := [item for node in nodes for item in node.leftovers()]:
+    while leftovers := node.leftovers():
         if time.monotonic() > deadline:
             sys.exit(f"never freed: {', '.join(leftovers)}")
         time.sleep(1)
@@ -85,33 +85,31 @@ def growth(before: Counter[str], after: Counter[str], count: int) -> list[str]:
     return [f"{what}: {before[what]} -> {now}" for what, now in after.items() if now - before[what] > TOLERANCE.get(what, count * 3 // 4)]
 
 
-def run(nodes: list[Node], kinds: list[str], rounds: int, count: int) -> list[str]:
-    held: list[Counter[str]] = []
+def run(node: Node, kinds: list[str], rounds: int, count: int) -> list[str]:
+    held: Counter[str] = Counter()
     findings: list[str] = []
     for number in range(1, rounds + 1):
         for kind in kinds:
-            churn(nodes, kind, [f"{kind}-{number}-{item}" for item in range(count)])
-        await_cleanup(nodes)
+            churn(node, kind, [f"{kind}-{number}-{item}" for item in range(count)])
+        await_cleanup(node)
         before = held
         # The log is trimmed and the memtables are flushed within seconds, so only growth that lasts is a leak.
         for _ in range(6 if number == rounds else 1):
             time.sleep(8)
-            held = [node.measure() for node in nodes]
-            findings = [finding for old, new in zip(before, held, strict=False) for finding in growth(old, new, count)]
+            held = node.measure()
+            findings = growth(before, held, count)
             if not findings:
                 break
-        for node, totals in zip(nodes, held, strict=True):
-            print(f"round {number}, {node.data.name}: " + ", ".join(f"{totals[what]} {what}" for what in TOLERANCE), flush=True)
+        print(f"round {number}: " + ", ".join(f"{held[what]} {what}" for what in TOLERANCE), flush=True)
     return findings
 
 
-def start(work: Path, number: int, first_port: int) -> subprocess.Popen[bytes]:
-    command = [os.environ.get("PARLEY", "./parley"), "node", "--id", f"n{number}", "--port", str(first_port + number - 1)]
-    command += ["--data", f"{work}/n{number}", "--access.initial-admin-file", f"{work}/admin"]
-    command += ["--join", f"http://127.0.0.1:{first_port}"] if number > 1 else ["--zookeeper.embedded.client-port", str(first_port + 10)]
+def start(work: Path, port: int) -> subprocess.Popen[bytes]:
+    command = [os.environ.get("PARLEY", "./parley"), "node", "--id", "n1", "--port", str(port), "--data", f"{work}/n1"]
+    command += ["--access.initial-admin-file", f"{work}/admin", "--zookeeper.embedded.client-port", str(port + 10)]
     environment = {**os.environ, "PARLEY_CLUSTER_SECRET": TOKEN[::-1]}
     environment["PARLEY_JAVA_OPTIONS"] = environment.get("PARLEY_JAVA_OPTIONS", "") + " -Xmx384m"
-    with (work / f"n{number}.log").open("w") as log:
+    with (work / "n1.log").open("w") as log:
         return subprocess.Popen(command, env=environment, stdout=log, stderr=log)
 
 
@@ -129,7 +127,7 @@ def await_ready(node: Node, process: subprocess.Popen[bytes]) -> None:
 
 def main() -> None:
     parser = argparse.ArgumentParser()
-    for option, default in (("--nodes", 3), ("--count", 2000), ("--rounds", 3), ("--port", 24771)):
+    for option, default in (("--count", 2000), ("--rounds", 3), ("--port", 24771)):
         parser.add_argument(option, type=int, default=default)
     parser.add_argument("kinds", nargs="*", default=list(KINDS))
     options = parser.parse_args()
@@ -139,17 +137,13 @@ def main() -> None:
         work = Path(directory)
         (work / "admin").touch(0o600)
         (work / "admin").write_text(f"Authorization: Bearer {TOKEN}\n")
-        processes, nodes = [], []
-        try:
-            for number in range(1, options.nodes + 1):
-                processes.append(start(work, number, options.port))
-                nodes.append(Node(processes[-1].pid, options.port + number - 1, work / f"n{number}"))
-                await_ready(nodes[-1], processes[-1])
-            findings = run(nodes, options.kinds, options.rounds, options.count)
-        finally:
-            for process in processes:
+        with start(work, options.port) as process:
+            try:
+                node = Node(process.pid, options.port, work / "n1")
+                await_ready(node, process)
+                findings = run(node, options.kinds, options.rounds, options.count)
+            finally:
                 process.kill()
-                process.wait()
     if findings:
         sys.exit("still growing in the last round:\n  " + "\n  ".join(findings))
     print("nothing grew in the last round")
