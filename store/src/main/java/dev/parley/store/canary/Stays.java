@@ -59,8 +59,7 @@ final class Stays implements TrialTime {
 
     private void addSessions(String client, List<TrialSession> sessions) {
         for (TrialSession session : ForkedWorkers.sinceLastCrash(sessions)) {
-            // An outage can delay a goodbye until long after the crash.
-            if (session.status() != TrialStatus.LEFT || session.begunAge() >= terms.outageAge()) {
+            if (hasReliableStay(session)) {
                 longestMillis = Math.max(longestMillis, session.stayMillis());
             }
             if (session.confirms(terms.dueAge())) {
@@ -71,6 +70,11 @@ final class Stays implements TrialTime {
                 departures.add(new Departure(client, session));
             }
         }
+    }
+
+    /** A slow exit or an outage can delay a goodbye until long after the crash. */
+    private boolean hasReliableStay(TrialSession session) {
+        return session.status() != TrialStatus.LEFT || (session.isOrderly() && session.begunAge() >= terms.outageAge());
     }
 
     /** After a departure nothing is tolerated, because the value may fail in just those last seconds. */

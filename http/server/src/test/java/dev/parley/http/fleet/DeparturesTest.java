@@ -247,6 +247,16 @@ final class DeparturesTest {
     }
 
     @Test
+    void aSlowExitProvesNoStay() {
+        begin(1, ONE);
+        Program crashed = live.removeFirst();
+        after(60);
+        restart(crashed, false);
+        assertEquals("RUNNING", after(55));
+        assertEquals("FINISHED", after(15));
+    }
+
+    @Test
     void aFailureCountsAfterTheGoodbye() {
         begin(1, ONE);
         Program canary = live.getFirst();
