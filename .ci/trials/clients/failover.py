@@ -3,7 +3,7 @@
 
 failover.py NODES FOLDER: NODES is what 'parley cluster' printed, FOLDER an empty folder for all data. Ends with an error when the failover
 takes too long, when an acknowledged row is lost or doubled, or when PostgreSQL changes its leader because a node of Parley was killed.
-With PATRONI_ETCD3_PASSWORD, the primary must first stay in place for longer than two lifetimes of a login.
+With LOGIN_PASSWORD, Patroni signs in, and the primary must first stay in place for longer than two lifetimes of a login.
 """
 import json
 import os
@@ -25,6 +25,7 @@ LOOP_SECONDS = 2
 # When the lease has ended, the replica finds out whether it may lead, and PostgreSQL promotes itself.
 PROMOTION_SECONDS = 10
 SIGNED_IN_SECONDS = 12 * 60
+CREDENTIALS = {"username": "patroni", "password": os.environ["LOGIN_PASSWORD"]} if "LOGIN_PASSWORD" in os.environ else {}
 
 nodes = {url.rpartition(":")[2]: int(pid) for pid, url in re.findall(r"pid=(\d+) url=(\S+)", pathlib.Path(sys.argv[1]).read_text())}
 folder = pathlib.Path(sys.argv[2]).resolve()
@@ -65,7 +66,7 @@ class Member:
             "scope": "rows",
             "name": name,
             "restapi": {"listen": self.rest, "connect_address": self.rest},
-            "etcd3": {"hosts": [f"127.0.0.1:{port}" for port in nodes]},
+            "etcd3": CREDENTIALS | {"hosts": [f"127.0.0.1:{port}" for port in nodes]},
             "bootstrap": {
                 "dcs": {
                     "ttl": TTL_SECONDS,
@@ -209,7 +210,7 @@ def run():
     wait_for("rows are written", 10, writer.goes_on())
 
     failed = writer.failures
-    if "PATRONI_ETCD3_PASSWORD" in os.environ:
+    if CREDENTIALS:
         expect_no_failover(writer, SIGNED_IN_SECONDS, failed, "while Patroni was signed in")
 
     leader_node = first.node()
