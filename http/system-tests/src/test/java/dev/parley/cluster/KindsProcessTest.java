@@ -110,7 +110,7 @@ final class KindsProcessTest {
                 "PARLEY_PROCESSES_CALLBACK_HOSTS",
                 "127.0.0.1",
                 "PARLEY_PROCESSES_COMMANDS",
-                "crash=[\"/bin/sh\",\"-c\",\"echo started >>'" + starts + "'; echo my last words; exit 3\"]\n"
+                "crash=[\"/bin/sh\",\"-c\",\"echo $PARLEY_TOKEN >>'" + starts + "'; echo my last words; exit 3\"]\n"
                         + "say=[\"/bin/sh\",\"-c\",\"echo $1 for $PARLEY_TOKEN; exec sleep 1000\",\"say\",\"{word}\"]");
         try (http;
                 var service = new CalledService(url(1));
@@ -122,7 +122,7 @@ final class KindsProcessTest {
             aProgramRunsWhereItsNodeIsAndNowhereElseAfterADeletion(cluster);
             aServiceIsToldToStartAndStopAndItsLeaseIsItsLife(service);
             everyTickIsRunOnceAlsoWhenItsNodeDies(cluster, service);
-            assertEquals(RESTARTS + 1, Files.readAllLines(starts).size());
+            assertEquals(RESTARTS + 1, startsOfLastPlacement(starts));
         }
     }
 
@@ -134,6 +134,12 @@ final class KindsProcessTest {
         });
     }
 
+    /** A process also moves when a new member announces its commands, and its restarts are then counted anew. */
+    private static long startsOfLastPlacement(Path starts) throws IOException {
+        List<String> tokens = Files.readAllLines(starts);
+        return tokens.stream().filter(tokens.getLast()::equals).count();
+    }
+
     private void aProgramThatCrashesInALoopIsGivenUp(ParleyProcess cluster, Path starts) throws IOException {
         register(
                 "crash",
@@ -143,7 +149,7 @@ final class KindsProcessTest {
         JsonNode failed = awaitState("crash", "failed");
         assertEquals(RESTARTS, failed.path("restarts").asInt(), failed::toString);
         assertTrue(failed.path("last_failure").asText().contains("exit status 3"), failed::toString);
-        assertEquals(RESTARTS + 1, Files.readAllLines(starts).size());
+        assertEquals(RESTARTS + 1, startsOfLastPlacement(starts));
         // Neither program nor guard is left, so there is nothing that could use a processor.
         for (String node : List.of("n1", "n2", "n3")) {
             ParleyProcess.await(
