@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -42,6 +43,7 @@ final class GroupState {
     private final SortedMap<Name, Own> own = new TreeMap<>();
     private final Map<String, Peer> peers = new HashMap<>();
     private final SortedMap<Name, GroupMember> visible = new TreeMap<>();
+    private Set<GroupEntry> settledFarewells = Set.of();
     private long version;
     private int ownBytes;
 
@@ -148,7 +150,8 @@ final class GroupState {
                 .map(peer -> peer.entries.get(name))
                 .anyMatch(entry -> entry != null && !entry.left());
         if (!elsewhere) {
-            return giveUp(name) ? changed(List.of(), List.of(name), Set.of(name)) : nothing();
+            boolean joinedHere = own.containsKey(name) && !own.get(name).entry().left();
+            return joinedHere && giveUp(name) ? changed(List.of(), List.of(name), Set.of(name)) : nothing();
         }
         GroupEntry gone = new GroupEntry(name, Bytes.EMPTY, 0, highestTerm(name) + 1, true, "");
         keep(new Own(gone, 0, OptionalLong.empty()));
@@ -169,6 +172,25 @@ final class GroupState {
                 .toList();
         ended.forEach(this::giveUp);
         return ended.isEmpty() ? nothing() : changed(List.of(), ended, new HashSet<>(ended));
+    }
+
+    /**
+     * Drops the farewells that no peer has contradicted since the previous call. If a farewell were dropped as soon as the member's node
+     * had given the member up, a third node could hear of the drop first, and show the member again.
+     */
+    Outcome dropSettledFarewells() {
+        Set<GroupEntry> settled = own.values().stream()
+                .map(Own::entry)
+                .filter(entry -> entry.left() && said(entry.name()).count() == 1)
+                .collect(Collectors.toSet());
+        List<Name> dropped = settled.stream()
+                .filter(settledFarewells::contains)
+                .map(GroupEntry::name)
+                .sorted()
+                .toList();
+        settledFarewells = settled;
+        dropped.forEach(this::giveUp);
+        return dropped.isEmpty() ? nothing() : changed(List.of(), dropped, dropped);
     }
 
     private long highestTerm(Name name) {
@@ -244,7 +266,7 @@ final class GroupState {
         return peer == null ? nothing() : heard(peer.entries.keySet());
     }
 
-    /** Gives up entries that another node took over, and farewells that nobody needs any more. */
+    /** Gives up entries that another node took over. */
     private Outcome heard(Collection<Name> touched) {
         List<Name> given = new ArrayList<>();
         for (Name name : touched) {
@@ -256,8 +278,7 @@ final class GroupState {
                     .max(Claim.ORDER)
                     .filter(claim -> !claim.node().equals(self))
                     .isPresent();
-            boolean unneeded = mine.entry().left() && said(name).count() == 1;
-            if (overtaken || unneeded) {
+            if (overtaken) {
                 giveUp(name);
                 given.add(name);
             }

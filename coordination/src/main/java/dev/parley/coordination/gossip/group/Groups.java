@@ -294,6 +294,7 @@ public final class Groups implements PeerService, AutoCloseable {
                 expires = state.expires();
                 if (nanos.getAsLong() - saidNanos >= SAY_EVERY_NANOS) {
                     saidNanos = nanos.getAsLong();
+                    settle(state::dropSettledFarewells);
                     mesh.sendToAll(SERVICE, Priority.CONTROL, new GroupMessage.Newest(state.version()).encode());
                 }
             }

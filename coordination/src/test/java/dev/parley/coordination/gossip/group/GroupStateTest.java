@@ -42,6 +42,26 @@ class GroupStateTest {
     }
 
     @Test
+    void aMemberThatLeftThroughAnotherNodeDoesNotReappearAtAThirdNode() {
+        GroupState home = new GroupState("n0");
+        GroupState other = new GroupState("n1");
+        GroupState third = new GroupState("n2");
+        join(home, "a");
+        settle(List.of(home, other, third));
+
+        other.leave("g", "a");
+        home.received("n1", LIFE, whole(other));
+        other.received("n0", LIFE, whole(home));
+        other.leave("g", "a");
+        other.dropSettledFarewells();
+        third.received("n1", LIFE, whole(other));
+
+        assertEquals(List.of(), third.members("g", false));
+        other.dropSettledFarewells();
+        assertEquals(List.of(), other.everything());
+    }
+
+    @Test
     void messagesComeOutOfTheirCodecAsTheyWentIn() {
         GroupEntry entry = new GroupEntry(new GroupEntry.Name("g", "m"), Bytes.utf8("{}"), 5, 6, true, "ann");
         for (GroupMessage message : List.of(
@@ -95,6 +115,7 @@ class GroupStateTest {
     /** Everybody tells everybody everything until nothing changes. */
     private static void settle(List<GroupState> states) {
         for (int round = 0; round < 6; round++) {
+            states.forEach(GroupState::dropSettledFarewells);
             for (int from = 0; from < 3; from++) {
                 for (int to = 0; to < 3; to++) {
                     if (to != from) {
