@@ -2,6 +2,7 @@ package dev.parley.client;
 
 import dev.parley.client.config.RequestedLayers;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** The configuration of one application, merged from the layers of its profiles. Get one from {@link ParleyClient#app}. */
@@ -51,5 +52,15 @@ public final class AppClient {
     /** As {@link #bind(String, Class, Consumer)}, for a program that calls {@link ConfigBinding#get()} whenever it needs the value. */
     public <T> ConfigBinding<T> bind(String path, Class<T> type) {
         return bind(path, type, value -> {});
+    }
+
+    /**
+     * As {@link #bind(String, Class, Consumer)}, but delivers the unmerged layers. The Spring Boot starter is built on this method.
+     *
+     * @param healthCheck as for {@link ConfigBinding#withHealthCheck}; it covers the first value too
+     */
+    public ConfigBinding<PropertyLayers> bindLayers(Consumer<PropertyLayers> apply, BooleanSupplier healthCheck) {
+        var source = new LayersSource(bindings.nodes(), requested, keepsValues, "", PropertyLayers.class);
+        return ConfigBinding.open(source, bindings, PropertyLayers.class, apply, layers -> healthCheck.getAsBoolean());
     }
 }

@@ -104,7 +104,16 @@ public final class ConfigBinding<T> implements AutoCloseable {
 
     static <T> ConfigBinding<T> open(
             BindingSource source, BindingContext context, Class<T> type, Consumer<? super T> apply) {
-        var binding = new ConfigBinding<>(source, context, type, apply);
+        return open(source, context, type, apply, value -> true);
+    }
+
+    static <T> ConfigBinding<T> open(
+            BindingSource source,
+            BindingContext context,
+            Class<T> type,
+            Consumer<? super T> apply,
+            Predicate<? super T> healthCheck) {
+        var binding = new ConfigBinding<>(source, context, type, apply).withHealthCheck(healthCheck);
         try {
             binding.start();
         } catch (RuntimeException | Error failure) {
@@ -420,7 +429,10 @@ public final class ConfigBinding<T> implements AutoCloseable {
                 .thenAccept(isInTime -> {
                     if (!isInTime) {
                         String reason = "the callback has not returned after " + SLOW_CALLBACK.toSeconds() + " s";
-                        LOG.log(Level.WARNING, "cannot update " + source.name() + ": " + reason);
+                        // The first callback may include the whole start of the program.
+                        LOG.log(
+                                applied == null ? Level.DEBUG : Level.WARNING,
+                                "cannot update " + source.name() + ": " + reason);
                         session.delayed(reason);
                     }
                 });

@@ -2,6 +2,7 @@ package dev.parley.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.client.bind.DottedNames;
+import dev.parley.client.bind.FlatLayers;
 import dev.parley.client.bind.OverriddenValues;
 import dev.parley.client.bind.ValueBinder;
 import dev.parley.client.bind.VerbatimJson;
@@ -23,7 +24,8 @@ import java.util.TreeMap;
  * Follows one name in the layers of an application with a long poll.
  *
  * <p>The poll reads the layers, which show what changed. A second request reads the same revision as the node merges it. A third one
- * opens the secrets, but only if the bound name has some, because opening needs a permission and is audited.
+ * opens the secrets, but only if the bound name has some, because opening needs a permission and is audited. A binding of
+ * {@link PropertyLayers} needs no merged values, and skips the second request.
  */
 final class LayersSource implements BindingSource {
     private static final String SEALED = "parley-sealed:";
@@ -90,23 +92,39 @@ final class LayersSource implements BindingSource {
         for (JsonNode layer : layers.path("layers")) {
             versions.put(layer.path("prefix").asText(), version(layer.path("entries")));
         }
+        if (type == PropertyLayers.class) {
+            JsonNode stored = layers.path("layers");
+            ClientRequest opening = sameValues.withParameter("as=layers&secrets=open&revision=" + revision);
+            JsonNode opened = hasSealed(stored)
+                    ? nodes.send(opening, Duration.ZERO, timeout).json().path("layers")
+                    : stored;
+            Set<String> secrets = secrets(FlatLayers.of(stored, Set.of()), FlatLayers.of(opened, Set.of()));
+            return new BoundState(revision, List.of(FlatLayers.of(opened, secrets)), versions, secrets);
+        }
         var overridden = new OverriddenValues(layers.path("layers"), path, type);
         // With a revision and the client's header, the tree keeps a value beside a section of the same name.
         ClientRequest merged = sameValues.withParameter("as=tree&revision=" + revision);
-        List<JsonNode> fragments = select(merged, overridden, timeout);
+        List<JsonNode> stored = select(merged, overridden, timeout);
+        List<JsonNode> opened =
+                hasSealed(stored) ? select(merged.withParameter("secrets=open"), overridden, timeout) : stored;
+        return new BoundState(revision, opened, versions, secrets(stored, opened));
+    }
+
+    private static boolean hasSealed(Iterable<JsonNode> stored) {
+        return texts(stored).stream().anyMatch(text -> text.startsWith(SEALED));
+    }
+
+    /** Both trees have the same shape, so the strings that differ are the secrets. */
+    private static Set<String> secrets(Iterable<JsonNode> stored, Iterable<JsonNode> opened) {
+        List<String> before = texts(stored);
+        List<String> after = texts(opened);
         Set<String> secrets = new HashSet<>();
-        List<String> unopened = texts(fragments);
-        if (unopened.stream().anyMatch(text -> text.startsWith(SEALED))) {
-            fragments = select(merged.withParameter("secrets=open"), overridden, timeout);
-            List<String> opened = texts(fragments);
-            // Both trees have the same shape, so the strings that differ are the secrets.
-            for (int i = 0; i < opened.size(); i++) {
-                if (i >= unopened.size() || !opened.get(i).equals(unopened.get(i))) {
-                    secrets.add(opened.get(i));
-                }
+        for (int i = 0; i < after.size(); i++) {
+            if (i >= before.size() || !after.get(i).equals(before.get(i))) {
+                secrets.add(after.get(i));
             }
         }
-        return new BoundState(revision, fragments, versions, secrets);
+        return secrets;
     }
 
     private List<JsonNode> select(ClientRequest request, OverriddenValues overridden, Duration timeout) {

@@ -32,6 +32,19 @@ public final class DottedNames {
         return path.replaceFirst("/$", "").replace('/', '.');
     }
 
+    /** Returns the name of a layer's entry, whose path escapes slashes and tildes as a JSON pointer does. */
+    static String ofEntry(String path) {
+        String name = "";
+        for (String segment : path.split("/", -1)) {
+            name = join(name, segment.replace("~1", "/").replace("~0", "~"));
+        }
+        return name;
+    }
+
+    static String join(String parent, String key) {
+        return parent.isEmpty() || key.startsWith("[") ? parent + key : parent + "." + key;
+    }
+
     private static void collect(JsonNode tree, String name, List<JsonNode> fragments) {
         for (Map.Entry<String, JsonNode> entry : tree.properties()) {
             String key = entry.getKey();

@@ -29,18 +29,14 @@ public final class OverriddenValues {
         for (int rank = 0; rank < layers.size(); rank++) {
             for (Map.Entry<String, JsonNode> entry :
                     layers.get(rank).path("entries").properties()) {
-                String name = "";
-                for (String segment : entry.getKey().split("/", -1)) {
-                    name = join(name, segment.replace("~1", "/").replace("~0", "~"));
-                }
-                define(name, entry.getValue(), rank);
+                define(DottedNames.ofEntry(entry.getKey()), entry.getValue(), rank);
             }
         }
         findOverridden(DottedNames.nameOf(path), ValueBinder.MAPPER.constructType(type));
     }
 
     private void define(String name, JsonNode value, int rank) {
-        value.properties().forEach(member -> define(join(name, member.getKey()), member.getValue(), rank));
+        value.properties().forEach(member -> define(DottedNames.join(name, member.getKey()), member.getValue(), rank));
         if (!value.isObject()) {
             ranks.put(name, rank);
         }
@@ -84,11 +80,7 @@ public final class OverriddenValues {
         if (!value.isObject()) {
             return overridden.contains(name);
         }
-        return value.properties().removeIf(member -> prune(join(name, member.getKey()), member.getValue()))
+        return value.properties().removeIf(member -> prune(DottedNames.join(name, member.getKey()), member.getValue()))
                 && value.isEmpty();
-    }
-
-    private static String join(String parent, String key) {
-        return parent.isEmpty() || key.startsWith("[") ? parent + key : parent + "." + key;
     }
 }

@@ -5,7 +5,7 @@ public final class UnbindableValue extends IllegalArgumentException {
     private static final long serialVersionUID = 1;
 
     /** @param path of the member, or empty for the bound value as a whole */
-    UnbindableValue(String path, String problem) {
+    public UnbindableValue(String path, String problem) {
         super(path.isEmpty() ? problem : path + ": " + problem);
     }
 }

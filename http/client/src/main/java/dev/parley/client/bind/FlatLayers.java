@@ -1,0 +1,79 @@
+package dev.parley.client.bind;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/** Spells out each layer as a list of properties, with the names that a node gives them in Spring Cloud Config's protocol. */
+public final class FlatLayers {
+    private static final Pattern FROM_FIRST_INDEX = Pattern.compile("\\[[0-9]+].*", Pattern.DOTALL);
+
+    private FlatLayers() {}
+
+    /**
+     * Returns the JSON of a {@code PropertyLayers}.
+     *
+     * @param layers the list of the form {@code as=layers}
+     */
+    public static JsonNode of(JsonNode layers, Set<String> secrets) {
+        ObjectNode result = JsonNodeFactory.instance.objectNode();
+        ArrayNode flatLayers = result.putArray("layers");
+        for (JsonNode layer : layers) {
+            NavigableMap<String, JsonNode> values = new TreeMap<>();
+            for (Map.Entry<String, JsonNode> entry : layer.path("entries").properties()) {
+                define(DottedNames.ofEntry(entry.getKey()), entry.getValue(), values);
+            }
+            ArrayNode properties = flatLayers
+                    .addObject()
+                    .put("prefix", layer.path("prefix").asText())
+                    .putArray("properties");
+            values.forEach((name, value) -> spellOut(name, value, properties));
+        }
+        new TreeSet<>(secrets).forEach(result.putArray("secrets")::add);
+        return result;
+    }
+
+    /** A later entry wins. A whole list and separately stored elements replace each other, and never mix. */
+    private static void define(String name, JsonNode value, NavigableMap<String, JsonNode> values) {
+        if (value.isObject() && !value.isEmpty()) {
+            value.properties()
+                    .forEach(member -> define(DottedNames.join(name, member.getKey()), member.getValue(), values));
+            return;
+        }
+        values.remove(withoutIndex(name));
+        values.subMap(name + '[', name + (char) ('[' + 1)).keySet().removeIf(other -> withoutIndex(other)
+                .equals(name));
+        values.put(name, value);
+    }
+
+    private static String withoutIndex(String name) {
+        return FROM_FIRST_INDEX.matcher(name).replaceFirst("");
+    }
+
+    private static void spellOut(String name, JsonNode value, ArrayNode properties) {
+        if (value.isNull() || (value.isContainerNode() && value.isEmpty())) {
+            properties.addObject().put("name", name).put("value", "");
+        } else if (value.isArray()) {
+            for (int i = 0; i < value.size(); i++) {
+                spellOut(name + "[" + i + "]", value.get(i), properties);
+            }
+        } else if (value.isObject()) {
+            value.properties()
+                    .forEach(
+                            member -> spellOut(DottedNames.join(name, member.getKey()), member.getValue(), properties));
+        } else if (value.isTextual() || value.isBoolean() || value.isIntegralNumber()) {
+            properties.addObject().put("name", name).set("value", value);
+        } else {
+            String digits = new String(VerbatimJson.write(value), StandardCharsets.UTF_8);
+            properties.addObject().put("name", name).put("value", digits);
+        }
+    }
+}
