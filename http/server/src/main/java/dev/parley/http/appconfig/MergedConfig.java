@@ -213,6 +213,11 @@ public final class MergedConfig {
         return lines().stream().map(ConfigLine::scalar).toList();
     }
 
+    /** The {@link #scalars}, in which all spellings of one Spring property have the value of the strongest layer. */
+    public List<Scalar> relaxedScalars() {
+        return new RelaxedProperties(lines()).scalars();
+    }
+
     /** The {@link #scalars} with their sources. */
     List<ConfigLine> lines() {
         List<ConfigLine> lines = new ArrayList<>(byName.size());

@@ -73,6 +73,10 @@ final class RelaxedProperties {
         return LineForms.properties(scalars);
     }
 
+    List<Scalar> scalars() {
+        return scalars;
+    }
+
     List<Clash> clashes() {
         return clashes;
     }

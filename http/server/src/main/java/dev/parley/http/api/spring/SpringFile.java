@@ -60,7 +60,8 @@ record SpringFile(String applications, String profiles, ProgramForm form) {
     }
 
     byte[] render(List<ConfigLayer> layers, boolean resolvesPlaceholders) {
-        List<Scalar> stored = MergedConfig.of(layers).scalars();
+        MergedConfig merged = MergedConfig.of(layers);
+        List<Scalar> stored = form == ProgramForm.PROPERTIES ? merged.relaxedScalars() : merged.scalars();
         List<Scalar> scalars = resolvesPlaceholders ? SpringPlaceholders.resolve(stored) : stored;
         if (form == ProgramForm.PROPERTIES) {
             return LineForms.properties(scalars).getBytes(StandardCharsets.UTF_8);

@@ -36,6 +36,8 @@ class SpringResourceTest {
               {"path":"web-shop/prod/db.url","value":"${hosts[0]}:${db.port:5432}"},
               {"path":"web-shop/prod/hosts[0]","value":"a"},
               {"path":"web-shop/prod/log.level.shop","value":"debug"},
+              {"path":"pools/_base/db","value":{"max-size":10,"read-hosts":["a","b"],"limit":"${db.max-size}"}},
+              {"path":"pools/prod/db","value":{"maxSize":20,"readHosts":["c"]}},
               {"path":"billing/default/port","value":0},
               {"path":"billing/prod/rate","value":1.10}]}""").revision();
     }
@@ -114,6 +116,23 @@ class SpringResourceTest {
         assertTrue(server.get("/spring/web-shop-prod.properties?resolvePlaceholders=false")
                 .body()
                 .contains("db.url=${hosts[0]}:${db.port:5432}\n"));
+    }
+
+    @Test
+    void aPropertiesFileGivesEverySpellingTheValueOfTheStrongerLayer() {
+        assertEquals(
+                List.of(
+                        "db.limit=20",
+                        "db.max-size=20",
+                        "db.maxSize=20",
+                        "db.read-hosts[0]=c",
+                        "db.readHosts[0]=c",
+                        "log.level=info"),
+                server.get("/spring/pools-prod.properties")
+                        .body()
+                        .lines()
+                        .sorted()
+                        .toList());
     }
 
     @Test
