@@ -23,6 +23,11 @@ import java.util.stream.Stream;
  */
 public record ApplicationRole(String name, List<Permission> permissions) {
     public static final String PREFIX = "app-";
+
+    // The libraries keep the last run of each job, and the instances of each service, below these prefixes.
+    private static final String JOB_KEYS = "once-per/";
+    private static final String SERVICE_KEYS = "services/";
+
     private static final List<AccessKind> KINDS_WITH_PATHS = List.of(AccessKind.KEY, AccessKind.CONFIG);
     private static final List<AccessKind> KINDS_WITH_NAMES = List.of(
             AccessKind.LOCK,
@@ -65,6 +70,38 @@ public record ApplicationRole(String name, List<Permission> permissions) {
         return new ApplicationRole(
                 PREFIX + application + "." + String.join(".", profiles),
                 Stream.concat(permissions.stream(), turns.stream()).toList());
+    }
+
+    /** This role with what the libraries need to run singletons and jobs under a name, to register under it, and to find any service. */
+    public ApplicationRole coordinating(String subject) {
+        List<Permission> added = new ArrayList<>();
+        for (Verb verb : List.of(Verb.READ, Verb.WRITE)) {
+            added.addAll(forNameAndDashed(verb, AccessKind.LOCK, subject));
+            added.addAll(forNameAndDashed(verb, AccessKind.GROUP, subject));
+            added.addAll(forNameAndDashed(verb, AccessKind.KEY, JOB_KEYS + subject));
+            added.add(new Permission(verb, AccessKind.KEY, prefix(subject + "/")));
+        }
+        added.add(new Permission(Verb.WRITE, AccessKind.KEY, prefix(SERVICE_KEYS + subject + "/")));
+        added.add(new Permission(Verb.READ, AccessKind.KEY, prefix(SERVICE_KEYS)));
+        return with(added.stream());
+    }
+
+    /** This role with the permission to change the application's own layers of these profiles. */
+    public ApplicationRole writingLayers(String application, List<String> profiles) {
+        return with(profiles.stream()
+                .map(profile -> new Permission(
+                        Verb.WRITE, AccessKind.CONFIG, prefix(LayerNames.prefix(application, profile)))));
+    }
+
+    private ApplicationRole with(Stream<Permission> added) {
+        return new ApplicationRole(
+                name, Stream.concat(permissions.stream(), added).distinct().toList());
+    }
+
+    private static List<Permission> forNameAndDashed(Verb verb, AccessKind kind, String name) {
+        return List.of(
+                new Permission(verb, kind, KeyRange.single(Key.of(name))),
+                new Permission(verb, kind, prefix(name + "-")));
     }
 
     /** This role without the semaphores through which the application's instances take turns at restarting. */
@@ -111,7 +148,9 @@ public record ApplicationRole(String name, List<Permission> permissions) {
 
     /** Empty if the role was not created by {@code parley app new}, or was changed beyond recognition. */
     public Optional<String> application() {
-        if (permissions.contains(new Permission(Verb.WRITE, AccessKind.KEY, prefix(user() + "/")))) {
+        boolean writesOwnKeys = permissions.contains(new Permission(Verb.WRITE, AccessKind.KEY, prefix(user() + "/")));
+        // The user of one environment can have keys under its own name too, but no configuration.
+        if (writesOwnKeys && permissions.contains(new Permission(Verb.READ, AccessKind.CONFIG, prefix(user() + "/")))) {
             return Optional.of(user());
         }
         for (int dot = user().indexOf('.'); dot > 0; dot = user().indexOf('.', dot + 1)) {
@@ -121,7 +160,7 @@ public record ApplicationRole(String name, List<Permission> permissions) {
                 return Optional.of(application);
             }
         }
-        return Optional.empty();
+        return writesOwnKeys ? Optional.of(user()) : Optional.empty();
     }
 
     /** Whether the other role is of an application whose names this role covers only because they begin like its own. */
@@ -137,10 +176,15 @@ public record ApplicationRole(String name, List<Permission> permissions) {
         if (neighbour.isEmpty()) {
             return this;
         }
+        String own = application().orElseThrow();
+        return cut(own, neighbour.get()).cut(JOB_KEYS + own, JOB_KEYS + neighbour.get());
+    }
+
+    private ApplicationRole cut(String own, String neighbour) {
         // One range has the name itself and all that continue it with a dash, a dot or a slash.
-        Bytes start = Bytes.utf8(neighbour.get());
-        Bytes end = prefix(neighbour.get() + "/").end().orElseThrow();
-        KeyRange dashed = prefix(application().orElseThrow() + "-");
+        Bytes start = Bytes.utf8(neighbour);
+        Bytes end = prefix(neighbour + "/").end().orElseThrow();
+        KeyRange dashed = prefix(own + "-");
         List<Permission> kept = new ArrayList<>();
         for (Permission permission : permissions) {
             KeyRange range = permission.range();

@@ -13,6 +13,7 @@ import dev.parley.http.cli.shared.client.ProfileOption;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,16 @@ public final class NewAppCommand extends AccessCommands.Asking {
                     "Write the user's token to this file, which must not exist yet. Required unless you use --issuer.")
     @Nullable
     Path out;
+
+    @Option(
+            names = "--coordinate",
+            paramLabel = "<name>",
+            split = ",",
+            description = "Also let the user run the singletons and jobs named <name> or <name>-*, write the keys below"
+                    + " <name>/, register as the service <name>, and find all services. With --profile, the user may"
+                    + " also change the application's configuration for that profile. Usually <name> is that of the"
+                    + " application; environments that share a cluster need different names.")
+    List<String> coordinated = new ArrayList<>();
 
     @Mixin
     ClaimOptions claims = new ClaimOptions();
@@ -110,7 +121,17 @@ public final class NewAppCommand extends AccessCommands.Asking {
                     ExitCode.USAGE,
                     "every application inherits the configuration below " + name + "/; choose another name");
         }
-        return onlyReads ? ApplicationRole.reader(name, active) : ApplicationRole.writer(name);
+        ApplicationRole role = onlyReads ? ApplicationRole.reader(name, active) : ApplicationRole.writer(name);
+        if (!hasOption("--coordinate")) {
+            return role;
+        }
+        if (coordinated.isEmpty() || !coordinated.stream().allMatch(LayerNames::isApplication)) {
+            throw new CommandFailure(ExitCode.USAGE, "the names in --coordinate must be " + LayerNames.RULE);
+        }
+        for (String subject : coordinated) {
+            role = role.coordinating(subject);
+        }
+        return onlyReads ? role.writingLayers(name, active) : role;
     }
 
     /** Replacing somebody else's role or user would give their tokens this application's permissions. */

@@ -92,6 +92,45 @@ final class NewAppCommandTest {
         assertFalse(printed.toString().contains("also cover"), printed::toString);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"orders orders-api", "orders-api orders"})
+    void coordinatingGrantsWhatTheLibrariesNeedAndNothingOfANeighbour(String order) {
+        for (String name : order.split(" ", -1)) {
+            assertEquals(
+                    ExitCode.OK,
+                    create("app", "new", name, "--profile", "prod", "--coordinate", name),
+                    printed::toString);
+        }
+        for (String permission : List.of(
+                "write config %s/prod/flag",
+                "write lock %s-indexer",
+                "write group %s",
+                "write key %s/7",
+                "read key once-per/%s",
+                "write key once-per/%s-report",
+                "write key services/%s/a:1")) {
+            assertTrue(may("orders.prod", permission.formatted("orders")), permission);
+            assertFalse(may("orders.prod", permission.formatted("orders-api")), permission);
+        }
+        assertTrue(may("orders.prod", "read key services/billing/*"));
+        assertFalse(may("orders.prod", "write config orders/_base/flag"));
+        assertFalse(may("orders.prod", "write process orders"));
+    }
+
+    @Test
+    void anEnvironmentCanCoordinateUnderItsOwnName() {
+        String[] command = {"app", "new", "orders", "--profile", "test", "--coordinate", "orders.test"};
+        assertEquals(ExitCode.OK, create(command), printed::toString);
+        assertEquals(ExitCode.OK, create(command), printed::toString);
+
+        assertTrue(may("orders.test", "write lock orders.test-indexer"));
+        assertFalse(may("orders.test", "write lock orders-indexer"));
+        assertFalse(may("orders.test", "write key services/orders/a:1"));
+        for (String malformed : List.of("", ",", "*", "a/b")) {
+            assertEquals(ExitCode.USAGE, create("app", "new", "orders", "--coordinate", malformed), malformed);
+        }
+    }
+
     @Test
     void aUserTakesOnlyTheTurnsOfItsOwnService() {
         List<String> applications = List.of("a", "a.b", "a-b", "a_-b", "restarts", "x".repeat(100), "x".repeat(101));
