@@ -2,7 +2,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.client.AppClient;
 import dev.parley.client.ClientSettings;
+import dev.parley.client.ClusterConfig;
 import dev.parley.client.ConditionalWrite;
 import dev.parley.client.ConfigBinding;
 import dev.parley.client.HeldLock;
@@ -12,6 +14,7 @@ import dev.parley.client.KeyWatch;
 import dev.parley.client.Keys;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.ParleyException;
+import dev.parley.client.Registration;
 import dev.parley.client.Value;
 import dev.parley.client.WatchEvent;
 import java.io.BufferedReader;
@@ -22,15 +25,22 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 
 /** Lets the conformance suite drive the Java client. ../README.md describes the protocol. */
 public final class ConformanceAdapter {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final PrintStream OUT = new PrintStream(System.out, true, StandardCharsets.UTF_8);
+
+    public record Pool(int maxSize) {}
+
+    public record Typed(Pool db) {}
 
     public record Database(Optional<Integer> pool, Optional<String> password) {}
 
@@ -45,7 +55,11 @@ public final class ConformanceAdapter {
     }
 
     private final ClientSettings settings = settingsFromEnvironment();
-    private final KeyClient keys = ParleyClient.of(settings).keys();
+    private final List<ParleyClient> clients = new ArrayList<>();
+    private final ParleyClient parley = open(settings);
+    private final KeyClient keys = parley.keys();
+    private final Map<String, Registration> running = new HashMap<>();
+    private final Map<Long, HeldLock> terms = new ConcurrentHashMap<>();
     private final Map<String, HeldLock> locks = new HashMap<>();
     private ConfigBinding<Settings> binding;
     private volatile boolean healthy = true;
@@ -56,18 +70,21 @@ public final class ConformanceAdapter {
         for (String line = input.readLine(); line != null; line = input.readLine()) {
             OUT.println(adapter.reply(JSON.readTree(line)));
         }
-        adapter.locks.values().forEach(HeldLock::close);
-        if (adapter.binding != null) {
-            adapter.binding.close();
-        }
+        adapter.clients.forEach(ParleyClient::close);
+    }
+
+    private ParleyClient open(ClientSettings chosen) {
+        ParleyClient client = ParleyClient.of(chosen);
+        clients.add(client);
+        return client;
+    }
+
+    private ParleyClient withTtl(JsonNode request) {
+        return request.has("ttl") ? open(settings.withLockTtl(seconds(request, "ttl"))) : parley;
     }
 
     private static ClientSettings settingsFromEnvironment() {
-        String[] identity = System.getenv("PARLEY_CLIENT").split("[,=]");
-        ClientSettings settings = ClientSettings.fromEnvironment().withName(identity[0]);
-        for (int i = 1; i < identity.length; i += 2) {
-            settings = settings.withLabel(identity[i], identity[i + 1]);
-        }
+        ClientSettings settings = ClientSettings.fromEnvironment();
         String timeout = System.getenv("ADAPTER_TIMEOUT");
         return timeout == null ? settings : settings.withTimeout(Duration.ofSeconds(Long.parseLong(timeout)));
     }
@@ -79,6 +96,7 @@ public final class ConformanceAdapter {
         } catch (RuntimeException failure) {
             boolean isUnknown = failure instanceof ParleyException known && known.outcome() == ParleyException.Outcome.UNKNOWN;
             reply.put("ok", false).put("error", failure.getMessage()).put("outcome", isUnknown ? "unknown" : "not-applied");
+            reply.put("type", failure instanceof ParleyException known && !known.type().isEmpty() ? known.type() : null);
         }
         return reply;
     }
@@ -102,8 +120,69 @@ public final class ConformanceAdapter {
             case "watch" -> watch(Keys.withPrefix(request.path("prefix").asText()));
             case "lock" -> reply.put("token", lock(request).token());
             case "unlock" -> locks.remove(request.path("name").asText()).close();
-            default -> throw new IllegalArgumentException("unknown operation in " + request);
+            case "typed" -> {
+                try (ConfigBinding<Typed> typed = app(parley, request).bind("", Typed.class)) {
+                    reply.put("max_size", typed.get().db().maxSize());
+                }
+            }
+            case "set-cluster-wide" -> reply.setAll(JSON.<ObjectNode>valueToTree(setClusterWide(request)));
+            case "get-config" -> parley.config().get(request.path("path").asText(), JsonNode.class).ifPresentOrElse(
+                    stored -> reply.put("revision", stored.revision()).set("value", stored.value()),
+                    () -> reply.put("revision", 0).putNull("value"));
+            case "stop" -> running.remove(request.path("what").asText()).close();
+            default -> running.put(request.path("op").asText(), start(request));
         }
+    }
+
+    private Registration start(JsonNode request) {
+        String name = request.path("name").asText();
+        String service = request.path("service").asText();
+        return switch (request.path("op").asText()) {
+            case "singleton" -> withTtl(request).singleton(name, this::serve);
+            case "once-per" -> withTtl(request)
+                    .oncePer(name, seconds(request, "period"), (start, term) -> OUT.println(event("ran").put("period", start.toEpochMilli())));
+            case "register" -> withTtl(request).register(service, request.path("address").asText());
+            case "instances" -> parley.instances(service, addresses -> OUT.println(event("instances").putPOJO("addresses", addresses)));
+            default -> throw new IllegalArgumentException("unknown operation in " + request);
+        };
+    }
+
+    private void serve(HeldLock term) throws InterruptedException {
+        terms.put(term.token(), term);
+        OUT.println(event("term-began").put("token", term.token()));
+        try {
+            Thread.sleep(Long.MAX_VALUE);
+        } finally {
+            OUT.println(event("term-ended").put("token", term.token()));
+        }
+    }
+
+    private ClusterConfig.Commit setClusterWide(JsonNode request) {
+        ClusterConfig config = request.path("wait_for_all").asBoolean() ? parley.config().waitingForAll() : parley.config();
+        if (request.has("if_revision")) {
+            config = config.ifRevision(request.path("if_revision").asLong());
+        }
+        config = fence(request).map(config::fencedBy).orElse(config);
+        Map<String, JsonNode> values = new HashMap<>();
+        request.path("changes").properties().forEach(change -> values.put(change.getKey(), change.getValue()));
+        List<String> deletions = values.keySet().stream().filter(path -> values.get(path).isNull()).toList();
+        if (values.size() == 1) {
+            String path = values.keySet().iterator().next();
+            return deletions.isEmpty() ? config.setClusterWide(path, values.get(path)) : config.delete(path);
+        }
+        deletions.forEach(values::remove);
+        return config.setClusterWide(values, deletions);
+    }
+
+    private Optional<HeldLock> fence(JsonNode request) {
+        if (request.has("term")) {
+            return Optional.of(terms.get(request.path("term").asLong()));
+        }
+        return request.has("lock") ? Optional.of(locks.get(request.path("lock").asText())) : Optional.empty();
+    }
+
+    private static AppClient app(ParleyClient client, JsonNode request) {
+        return client.app(request.path("application").asText(), JSON.convertValue(request.path("profiles"), String[].class));
     }
 
     private Settings bind(JsonNode request) {
@@ -111,8 +190,7 @@ public final class ConformanceAdapter {
         if (request.has("timeout")) {
             chosen = chosen.withTimeout(seconds(request, "timeout"));
         }
-        binding = ParleyClient.of(chosen)
-                .app(request.path("application").asText(), JSON.convertValue(request.path("profiles"), String[].class))
+        binding = app(open(chosen), request)
                 .keepingValuesIfDeleted()
                 .bind("", Settings.class, ConformanceAdapter::apply)
                 .withHealthCheck(values -> healthy);
@@ -134,7 +212,7 @@ public final class ConformanceAdapter {
     }
 
     private long put(String key, JsonNode request) {
-        KeyClient writer = request.has("lock") ? keys.fencedBy(locks.get(request.path("lock").asText())) : keys;
+        KeyClient writer = fence(request).map(keys::fencedBy).orElse(keys);
         Value value = Value.of(request.path("value").asText());
         if (!request.has("if_revision")) {
             return writer.put(key, value);
@@ -165,7 +243,7 @@ public final class ConformanceAdapter {
 
     private HeldLock lock(JsonNode request) {
         String name = request.path("name").asText();
-        HeldLock lock = ParleyClient.of(settings.withLockTtl(seconds(request, "ttl")))
+        HeldLock lock = withTtl(request)
                 .lock(name, seconds(request, "wait"))
                 .orElseThrow(() -> new IllegalStateException("another client holds " + name));
         lock.lost().thenRun(() -> OUT.println(event("lock-lost").put("name", name)));
@@ -174,7 +252,7 @@ public final class ConformanceAdapter {
     }
 
     private static Duration seconds(JsonNode request, String field) {
-        return Duration.ofSeconds(request.path(field).asLong());
+        return Duration.ofMillis(Math.round(request.path(field).asDouble() * 1_000));
     }
 
     private static ObjectNode event(String kind) {

@@ -71,15 +71,17 @@ public final class ClientSettings {
     /**
      * The settings of the command line: {@code PARLEY_ENDPOINT} (several with commas, else {@code http://127.0.0.1:7070}), {@code
      * PARLEY_ACCESS_FILE}, {@code PARLEY_CA_FILE}, {@code PARLEY_CERTIFICATE_FILE}, {@code PARLEY_CERTIFICATE_KEY_FILE} and {@code
-     * PARLEY_CERTIFICATE_PASSWORD_FILE}.
+     * PARLEY_CERTIFICATE_PASSWORD_FILE}. {@code PARLEY_CLIENT} holds the instance's name and labels, as in {@code web-1,zone=a}.
      */
     public static ClientSettings fromEnvironment() {
-        return from(System.getenv());
+        return fromEnvironment(System.getenv());
     }
 
-    static ClientSettings from(Map<String, String> environment) {
+    /** As {@link #fromEnvironment()}, with these variables in place of those of the process. */
+    public static ClientSettings fromEnvironment(Map<String, String> environment) {
         String given = environment.getOrDefault("PARLEY_ENDPOINT", "");
-        ClientSettings settings = of((given.isBlank() ? ENDPOINT_DEFAULT : given).split(",", -1));
+        ClientSettings settings = of((given.isBlank() ? ENDPOINT_DEFAULT : given).split(",", -1))
+                .withIdentity(environment.getOrDefault("PARLEY_CLIENT", ""));
         return settings.with(new Files(
                 file(environment, "PARLEY_ACCESS_FILE"),
                 new ClientCertificates(
@@ -87,6 +89,31 @@ public final class ClientSettings {
                         file(environment, "PARLEY_CERTIFICATE_FILE"),
                         file(environment, "PARLEY_CERTIFICATE_KEY_FILE"),
                         file(environment, "PARLEY_CERTIFICATE_PASSWORD_FILE"))));
+    }
+
+    /** Accepts more labels than {@link #withLabel} does, because {@code parley run} passes on whatever a node accepts. */
+    private ClientSettings withIdentity(String identity) {
+        List<String> parts =
+                Arrays.stream(identity.split(",", -1)).map(String::strip).toList();
+        String instance = parts.get(0).isEmpty() ? name : requireName("the name in PARLEY_CLIENT", parts.get(0));
+        Map<String, String> given = new TreeMap<>();
+        for (String label : parts.subList(1, parts.size())) {
+            int equals = label.indexOf('=');
+            if (equals > 0) {
+                given.put(label.substring(0, equals), label.substring(equals + 1));
+            } else if (!label.isEmpty()) {
+                throw new IllegalArgumentException("a label in PARLEY_CLIENT must have the form zone=a, was " + label);
+            }
+        }
+        return new ClientSettings(endpoints, files, instance, Map.copyOf(given), timeout, lockTtl, cache);
+    }
+
+    static String requireName(String what, String name) {
+        if (!NAME.matcher(name).matches()) {
+            throw new IllegalArgumentException(what + " must be 1 to 128 letters, digits, dots, dashes or underscores,"
+                    + " starting with a letter or digit, was " + name);
+        }
+        return name;
     }
 
     private static Optional<Path> file(Map<String, String> environment, String variable) {
@@ -168,11 +195,7 @@ public final class ClientSettings {
      * @param instance up to 128 letters, digits, dots, dashes and underscores, a letter or digit first
      */
     public ClientSettings withName(String instance) {
-        if (!NAME.matcher(instance).matches()) {
-            throw new IllegalArgumentException(
-                    "the instance name must be 1 to 128 letters, digits, dots, dashes or underscores, starting"
-                            + " with a letter or digit, was " + instance);
-        }
+        requireName("the instance name", instance);
         return new ClientSettings(endpoints, files, instance, labels, timeout, lockTtl, cache);
     }
 
@@ -204,7 +227,8 @@ public final class ClientSettings {
     }
 
     /**
-     * How long a lock outlives a program that died, 15 s by default. A program that cannot reach any node for so long loses its locks.
+     * How long a lock, a singleton's term or a registration outlives a program that died, 15 s by default. A program that cannot reach any
+     * node for so long loses them.
      *
      * @param ttl 3 s to 24 h
      */

@@ -34,6 +34,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
     private static final String VANISHED = "all entries of the application were deleted";
 
     private final BindingSource source;
+    private final OpenResources resources;
     private final RejectionReasons reasons;
     private final Account account;
     private final BindingCache cache;
@@ -89,6 +90,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
         this.source = source;
         this.type = type;
         this.apply = apply;
+        resources = context.nodes().resources();
         reasons = context.reasons();
         account = context.ledger().open(subject);
         cache = new BindingCache(settings.cache(), subject);
@@ -116,6 +118,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
         var binding = new ConfigBinding<>(source, context, type, apply).withHealthCheck(healthCheck);
         try {
             binding.start();
+            binding.resources.add(binding, binding::close);
         } catch (RuntimeException | Error failure) {
             binding.close();
             throw failure;
@@ -168,6 +171,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
         account.close();
         source.close();
         exitHook.close();
+        resources.remove(this);
     }
 
     private void leave() {
@@ -215,39 +219,63 @@ public final class ConfigBinding<T> implements AutoCloseable {
 
     private void start() {
         session.start("parley-poll-" + source.name(), true);
+        awaitResponse(InstanceSession.FOREVER);
+        Optional<RuntimeException> failure = session.failure();
+        Optional<Offer<BoundState>> first = session.take();
+        if (first.isPresent()) {
+            startWith(first.get());
+            return;
+        }
+        RuntimeException cause = failure.orElseThrow();
+        boolean isOutage = cause instanceof ParleyException known && known.isUnavailable();
+        if (!isOutage || !fallBack("starting with", String.valueOf(cause.getMessage()))) {
+            throw cause;
+        }
+    }
+
+    private void awaitResponse(Duration timeout) {
         try {
-            session.await(() -> session.hasOffer() || session.failure().isPresent(), InstanceSession.FOREVER);
+            session.await(() -> session.hasOffer() || session.failure().isPresent(), timeout);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new ParleyException(Outcome.NOT_APPLIED, "the thread was interrupted");
         }
-        Optional<RuntimeException> failure = session.failure();
-        Offer<BoundState> first = session.take().orElse(null);
-        if (first == null) {
-            RuntimeException cause = failure.orElseThrow();
-            boolean isOutage = cause instanceof ParleyException known && known.isUnavailable();
-            if (!isOutage || !fallBack("starting with", String.valueOf(cause.getMessage()))) {
-                throw cause;
-            }
-            return;
-        }
-        setExitHook(!first.version().isStable());
-        warnAbout(first);
-        if (hasVanished(first) && fallBack("starting with", VANISHED)) {
-            session.rejected(first.version(), VANISHED);
+    }
+
+    private void startWith(Offer<BoundState> offer) {
+        setExitHook(!offer.version().isStable());
+        warnAbout(offer);
+        if (hasVanished(offer) && fallBack("starting with", VANISHED)) {
+            session.rejected(offer.version(), VANISHED);
             return;
         }
         try {
-            tryOut(first);
+            tryOut(offer);
         } catch (RuntimeException | Error refusal) {
-            boolean hasAlternative = lastStable
-                    .filter(cached -> !cached.fragments().equals(first.config().fragments()))
-                    .isPresent();
-            if (!hasAlternative || !fallBack("starting with", "the current revision was rejected")) {
+            Optional<Offer<BoundState>> replacement = awaitReplacement(offer);
+            if (replacement.isPresent()) {
+                startWith(replacement.get());
+            } else if (hasAlternativeTo(offer) && fallBack("starting with", "the current revision was rejected")) {
+                seen = offer.config();
+            } else {
                 throw refusal;
             }
-            seen = first.config();
         }
+    }
+
+    private boolean hasAlternativeTo(Offer<BoundState> offer) {
+        return lastStable
+                .filter(cached -> !cached.fragments().equals(offer.config().fragments()))
+                .isPresent();
+    }
+
+    /** A node responds to the rejection of a roll-out with the values that apply without that roll-out. */
+    private Optional<Offer<BoundState>> awaitReplacement(Offer<BoundState> rejected) {
+        if (rejected.version().isStable()) {
+            return Optional.empty();
+        }
+        awaitResponse(requests.reportTimeout());
+        return session.take();
     }
 
     /** Gives the program the last stable value. Returns false if there is none, or if the program refuses it. */

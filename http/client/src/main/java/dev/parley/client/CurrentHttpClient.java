@@ -2,7 +2,10 @@ package dev.parley.client;
 
 import java.lang.System.Logger.Level;
 import java.net.http.HttpClient;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.Supplier;
 
 /**
@@ -16,18 +19,25 @@ final class CurrentHttpClient {
 
     private final ClientCertificates files;
     private final Supplier<HttpClient.Builder> builders;
+
+    /** Includes the replaced clients until they are garbage, which also ends their threads. */
+    private final Set<HttpClient> built = Collections.newSetFromMap(new WeakHashMap<>());
+
     private volatile Built current;
 
     /** @throws IllegalArgumentException when a file cannot be used */
     CurrentHttpClient(ClientCertificates files, Supplier<HttpClient.Builder> builders) {
         this.files = files;
         this.builders = builders;
-        this.current = new Built(files.version(), build(files, builders.get()));
+        this.current = new Built(files.version(), build());
     }
 
-    private static HttpClient build(ClientCertificates files, HttpClient.Builder builder) {
+    private synchronized HttpClient build() {
+        HttpClient.Builder builder = builders.get();
         files.context().ifPresent(builder::sslContext);
-        return builder.build();
+        HttpClient client = builder.build();
+        built.add(client);
+        return client;
     }
 
     HttpClient get() {
@@ -41,7 +51,7 @@ final class CurrentHttpClient {
         if (!current.version().equals(version)) {
             HttpClient client = current.client();
             try {
-                client = build(files, builders.get());
+                client = build();
             } catch (IllegalArgumentException unusable) {
                 LOG.log(
                         Level.WARNING,
@@ -51,5 +61,21 @@ final class CurrentHttpClient {
             current = new Built(version, client);
         }
         return current.client();
+    }
+
+    synchronized void close() {
+        built.forEach(CurrentHttpClient::shutDown);
+    }
+
+    /** Before Java 21, a client cannot be shut down, but it closes its connections when its selector thread is interrupted. */
+    private static void shutDown(HttpClient client) {
+        try {
+            HttpClient.class.getMethod("shutdownNow").invoke(client);
+        } catch (ReflectiveOperationException beforeJava21) {
+            String selector = client.toString().replaceFirst(".*\\((\\d+)\\)", "HttpClient-$1-SelectorManager");
+            ExitObserver.threads()
+                    .filter(thread -> thread.getName().equals(selector))
+                    .forEach(Thread::interrupt);
+        }
     }
 }

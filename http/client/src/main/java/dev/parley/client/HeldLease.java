@@ -17,6 +17,8 @@ public final class HeldLease implements AutoCloseable {
     HeldLease(Nodes nodes, LeaseRenewer renewer) {
         this.nodes = nodes;
         this.renewer = renewer;
+        nodes.resources().add(this, this::revoke);
+        renewer.lost().thenRun(() -> nodes.resources().remove(this));
     }
 
     /** @param ttl 1 s to 24 h */
@@ -70,7 +72,14 @@ public final class HeldLease implements AutoCloseable {
     boolean stop() {
         boolean held = isHeld();
         renewer.stop();
+        nodes.resources().remove(this);
         return held;
+    }
+
+    /** Unlike {@link #close}, this also ends a lease that counts as lost, which the cluster may have kept through an outage. */
+    void revoke() {
+        stop();
+        nodes.revoke(renewer);
     }
 
     /** Nobody needs to know if it fails, because what is not kept alive ends by itself. */

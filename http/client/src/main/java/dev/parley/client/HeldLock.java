@@ -1,6 +1,12 @@
 package dev.parley.client;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.client.failover.ClientRequest;
+import dev.parley.client.failover.LeaseRenewer;
+import dev.parley.client.failover.LockWaiter;
+import dev.parley.client.failover.RequestFailure;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -35,12 +41,49 @@ public final class HeldLock implements AutoCloseable {
         }
     }
 
-    HeldLock(Nodes nodes, Kind kind, String name, long token, HeldLease lease) {
+    private HeldLock(Nodes nodes, Kind kind, String name, long token, HeldLease lease) {
         this.nodes = nodes;
         this.kind = kind;
         this.name = name;
         this.token = token;
         this.lease = lease;
+    }
+
+    static Optional<HeldLock> lock(Nodes nodes, String name, Duration wait) {
+        return acquire(nodes, Kind.LOCK, name, NodeReply.JSON.createObjectNode(), wait);
+    }
+
+    static Optional<HeldLock> lead(Nodes nodes, String election, String value, Duration wait) {
+        return acquire(
+                nodes,
+                Kind.ELECTION,
+                election,
+                NodeReply.JSON.createObjectNode().put("value", value),
+                wait);
+    }
+
+    private static Optional<HeldLock> acquire(Nodes nodes, Kind kind, String name, ObjectNode body, Duration wait) {
+        Duration ttl = nodes.settings().lockTtl();
+        body.put(kind.owner, nodes.settings().name());
+        var waiter = new LockWaiter(nodes.failover(), kind.noun, name, body, ttl, nodes.timeouts());
+        try {
+            nodes.resources().add(waiter, waiter::withdraw);
+            LockWaiter.Grant grant = waiter.hold(wait);
+            grant.lease().start(ttl.dividedBy(4), ttl.dividedBy(10));
+            return Optional.of(new HeldLock(
+                    nodes, kind, name, grant.json().path("token").asLong(), new HeldLease(nodes, grant.lease())));
+        } catch (RequestFailure failure) {
+            if (failure.is("lock-held") || LeaseRenewer.hasEnded(failure)) {
+                return Optional.empty();
+            }
+            throw ParleyException.of(failure);
+        } finally {
+            nodes.resources().remove(waiter);
+        }
+    }
+
+    HeldLease lease() {
+        return lease;
     }
 
     /** The name of the lock or election. */

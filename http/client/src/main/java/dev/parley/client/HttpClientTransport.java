@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.client.ParleyException.Outcome;
 import dev.parley.client.failover.ClientRequest;
 import dev.parley.client.failover.NodeTransport;
+import dev.parley.client.failover.RequestThreads;
 import dev.parley.client.failover.RequestTimeouts;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.UUID;
+import java.util.concurrent.ExecutorService;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLHandshakeException;
@@ -31,16 +33,22 @@ final class HttpClientTransport implements NodeTransport {
 
     private final ClientSettings settings;
     private final CurrentHttpClient http;
+    private final RequestThreads threads = new RequestThreads();
+    private volatile boolean isClosed;
 
     HttpClientTransport(ClientSettings settings) {
         this.settings = settings;
         http = new CurrentHttpClient(settings.files().tls(), () -> HttpClient.newBuilder()
+                .executor(threads)
                 .version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(RequestTimeouts.within(settings.timeout()).attempt()));
     }
 
     @Override
     public Exchange prepare(URI node, ClientRequest request, Duration timeout) {
+        if (isClosed) {
+            throw ParleyException.closed();
+        }
         SendGate gate = new SendGate(request.body());
         HttpRequest.Builder builder =
                 HttpRequest.newBuilder(URI.create(node + request.target())).method(request.method(), gate);
@@ -58,6 +66,18 @@ final class HttpClientTransport implements NodeTransport {
     @Override
     public String newIdempotencyKey() {
         return UUID.randomUUID().toString();
+    }
+
+    @Override
+    public ExecutorService threads() {
+        return threads;
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        http.close();
+        threads.retire();
     }
 
     private static boolean isCausedByCertificate(Throwable failure) {

@@ -30,25 +30,14 @@ public final class KeyClient {
 
     /** Reads a key. */
     public Optional<Entry> get(String key) {
-        try {
-            NodeReply reply = nodes.send(ClientRequest.get(KEYS + ClientRequest.path(key)));
-            String type = reply.headers().firstValue("Content-Type").orElse("");
-            return Optional.of(new Entry(
-                    key,
-                    Value.of(reply.body()).as(type),
-                    reply.number("ETag"),
-                    reply.number("Parley-Create-Revision"),
-                    reply.number("Parley-Version")));
-        } catch (ParleyException refused) {
-            return absent(refused);
-        }
-    }
-
-    private static <T> Optional<T> absent(ParleyException refused) {
-        if (refused.type().equals("no-such-key")) {
-            return Optional.empty();
-        }
-        throw refused;
+        return nodes.find(ClientRequest.get(KEYS + ClientRequest.path(key)), "no-such-key")
+                .map(reply -> new Entry(
+                        key,
+                        Value.of(reply.body())
+                                .as(reply.headers().firstValue("Content-Type").orElse("")),
+                        reply.number("ETag"),
+                        reply.number("Parley-Create-Revision"),
+                        reply.number("Parley-Version")));
     }
 
     /** Stores a text. */
@@ -155,7 +144,7 @@ public final class KeyClient {
         return new KeyWatch(nodes, query(keys), from);
     }
 
-    private static ClientRequest putting(String key, String query, Value value) {
+    static ClientRequest putting(String key, String query, Value value) {
         return ClientRequest.write("PUT", KEYS + ClientRequest.path(key) + query, value.shared())
                 .with("Content-Type", value.contentType());
     }
@@ -174,10 +163,7 @@ public final class KeyClient {
 
     private ConditionalWrite writeIf(long revision, ClientRequest request) {
         try {
-            return new ConditionalWrite.Done(revision(write(
-                    revision == 0
-                            ? request.with("If-None-Match", "*")
-                            : request.with("If-Match", "\"" + revision + "\""))));
+            return new ConditionalWrite.Done(revision(write(request.ifRevision(revision))));
         } catch (ParleyException refused) {
             if (refused.type().equals("precondition-failed")) {
                 return new ConditionalWrite.Refused(

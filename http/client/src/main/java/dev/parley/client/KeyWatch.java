@@ -31,6 +31,7 @@ public final class KeyWatch implements Iterable<WatchEvent>, AutoCloseable {
                 throw ParleyException.of(failure);
             }
         }
+        nodes.resources().add(this, this::close);
     }
 
     @Override
@@ -41,6 +42,7 @@ public final class KeyWatch implements Iterable<WatchEvent>, AutoCloseable {
     @Override
     public void close() {
         feed.close();
+        nodes.resources().remove(this);
     }
 
     private final class Events implements Iterator<WatchEvent> {
@@ -52,6 +54,9 @@ public final class KeyWatch implements Iterable<WatchEvent>, AutoCloseable {
             if (ahead.isEmpty() && !ended) {
                 ahead = nodes.nextChange(feed).map(KeyWatch::event);
                 ended = ahead.isEmpty() || ahead.get() instanceof WatchEvent.Compacted;
+                if (ended) {
+                    close();
+                }
             }
             return ahead.isPresent();
         }

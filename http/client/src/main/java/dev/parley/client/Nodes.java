@@ -4,22 +4,49 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.client.failover.ChangeFeed;
 import dev.parley.client.failover.ClientRequest;
 import dev.parley.client.failover.Failover;
+import dev.parley.client.failover.LeaseRenewer;
 import dev.parley.client.failover.NodeResponse;
+import dev.parley.client.failover.NodeTransport;
 import dev.parley.client.failover.RequestFailure;
 import dev.parley.client.failover.RequestTimeouts;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Applies the client's settings to {@link Failover}, and turns its failures into {@link ParleyException}. */
 final class Nodes {
+    private static final Duration BRIEF_TIMEOUT = Duration.ofSeconds(5);
+
     private final ClientSettings settings;
     private final Failover failover;
+    private final OpenResources resources;
 
-    Nodes(ClientSettings settings) {
+    Nodes(ClientSettings settings, NodeTransport transport) {
+        this(settings, new Failover(settings.endpoints(), transport), new OpenResources(transport::close));
+    }
+
+    private Nodes(ClientSettings settings, Failover failover, OpenResources resources) {
         this.settings = settings;
-        this.failover = new Failover(settings.endpoints(), new HttpClientTransport(settings));
+        this.failover = failover;
+        this.resources = resources;
+    }
+
+    /** The same nodes with a short timeout, so that an outage does not hold up a program's start or its end. */
+    Nodes briefly() {
+        Duration timeout = Collections.min(List.of(BRIEF_TIMEOUT, settings.timeout()));
+        return new Nodes(settings.withTimeout(timeout), failover, resources);
+    }
+
+    OpenResources resources() {
+        return resources;
+    }
+
+    /** Revokes a lease if a node responds soon, and otherwise leaves it to expire. */
+    void revoke(LeaseRenewer lease) {
+        lease.revoke(briefly().settings.timeout());
     }
 
     ClientSettings settings() {
@@ -53,6 +80,18 @@ final class Nodes {
         RequestTimeouts timeouts = RequestTimeouts.within(longest.minus(wait)).holding(wait);
         NodeResponse response = call(() -> failover.send(request.withNodeTimeout(timeouts), timeouts, forRetry));
         return new NodeReply(response.status(), response.headers(), response.body());
+    }
+
+    /** Returns empty if a node refuses the request with the problem type that stands for a missing item. */
+    Optional<NodeReply> find(ClientRequest request, String absence) {
+        try {
+            return Optional.of(send(request));
+        } catch (ParleyException refused) {
+            if (refused.type().equals(absence)) {
+                return Optional.empty();
+            }
+            throw refused;
+        }
     }
 
     Optional<JsonNode> nextChange(ChangeFeed feed) {

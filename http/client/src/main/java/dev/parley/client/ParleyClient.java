@@ -1,29 +1,29 @@
 package dev.parley.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.parley.client.HeldLock.Kind;
-import dev.parley.client.failover.ClientRequest;
-import dev.parley.client.failover.LeaseRenewer;
-import dev.parley.client.failover.LockWaiter;
-import dev.parley.client.failover.RequestFailure;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
  * A client of a cluster. A program needs one.
  *
  * <p>It asks any of the nodes that it was given, and another one when that does not serve. A write is repeated in such a way that the cluster
- * does it once. The client itself has nothing to close.
+ * does it once. All threads of the client are daemon threads.
  */
-public final class ParleyClient {
+public final class ParleyClient implements AutoCloseable {
+    private static final Duration CLOCK_CHECK_INTERVAL = Duration.ofMinutes(1);
+
     private final Nodes nodes;
     private final KeyClient keys;
     private final BindingContext bindings;
+    private final Duration clockCheckInterval;
 
-    private ParleyClient(Nodes nodes) {
+    /** @param clockCheckInterval the longest time for which a scheduled job does not look at the cluster's clock */
+    ParleyClient(Nodes nodes, Duration clockCheckInterval) {
+        this.clockCheckInterval = clockCheckInterval;
         this.nodes = nodes;
         this.keys = new KeyClient(nodes, "");
         this.bindings = new BindingContext(nodes);
@@ -35,7 +35,7 @@ public final class ParleyClient {
      * @throws IllegalArgumentException when a certificate cannot be used
      */
     public static ParleyClient of(ClientSettings settings) {
-        return new ParleyClient(new Nodes(settings));
+        return new ParleyClient(new Nodes(settings, new HttpClientTransport(settings)), CLOCK_CHECK_INTERVAL);
     }
 
     /** A client of these nodes, such as {@code http://10.0.0.1:7070}. */
@@ -69,7 +69,7 @@ public final class ParleyClient {
      * @return empty when others held it all the time
      */
     public Optional<HeldLock> lock(String name, Duration wait) {
-        return acquire(Kind.LOCK, name, NodeReply.JSON.createObjectNode(), wait);
+        return HeldLock.lock(nodes, name, wait);
     }
 
     /**
@@ -80,33 +80,108 @@ public final class ParleyClient {
      * @return the leadership, or empty when others led all the time
      */
     public Optional<HeldLock> lead(String election, String value, Duration wait) {
-        return acquire(
-                Kind.ELECTION, election, NodeReply.JSON.createObjectNode().put("value", value), wait);
+        return HeldLock.lead(nodes, election, value, wait);
     }
 
     /** The value of who leads an election; empty when nobody does. */
     public Optional<String> leader(String election) {
-        JsonNode leader = nodes.send(ClientRequest.get(Kind.ELECTION.path + ClientRequest.encode(election)))
-                .json()
-                .path("leader");
-        return leader.isObject() ? Optional.of(leader.path("value").asText()) : Optional.empty();
+        return new LeaderSource(nodes, election).read();
     }
 
-    private Optional<HeldLock> acquire(Kind kind, String name, ObjectNode body, Duration wait) {
-        Duration ttl = nodes.settings().lockTtl();
-        body.put(kind.owner, nodes.settings().name());
-        var waiter = new LockWaiter(nodes.failover(), kind.noun, name, body, ttl, nodes.timeouts());
-        try {
-            LockWaiter.Grant grant = waiter.hold(wait);
-            grant.lease().start(ttl.dividedBy(4), ttl.dividedBy(10));
-            return Optional.of(new HeldLock(
-                    nodes, kind, name, grant.json().path("token").asLong(), new HeldLease(nodes, grant.lease())));
-        } catch (RequestFailure failure) {
-            if (failure.is("lock-held") || LeaseRenewer.hasEnded(failure)) {
-                return Optional.empty();
-            }
-            throw ParleyException.of(failure);
-        }
+    /**
+     * Follows the value of an election's leader, which is empty while nobody leads. For a {@link #singleton}, it is the instance's name.
+     *
+     * @param listener is called like that of {@link #instances(String, Consumer)}, and may miss a leader that is replaced at once
+     */
+    public LiveValue<Optional<String>> observe(String election, Consumer<? super Optional<String>> listener) {
+        return LiveValue.follow(nodes, "observer of " + election, new LeaderSource(nodes, election), listener);
+    }
+
+    /**
+     * Runs a task on one of the instances that make this call. The instance campaigns in the election of this name, and runs the task on a
+     * thread of its own whenever it wins. When the task returns or throws, the instance resigns, and campaigns again after a pause.
+     *
+     * @throws ParleyException if a node refuses the campaign. During an outage, the call returns after 5 s, and the campaign goes on
+     */
+    public Registration singleton(String name, SingletonTask task) {
+        ClientSettings.requireName("the name of a singleton", name);
+        var campaign = new SingletonCampaign(nodes, name, (term, loop) -> task.run(term));
+        return new BackgroundLoop(nodes, "singleton " + name, campaign).startDespiteOutage();
+    }
+
+    /**
+     * Runs a job at most once in each period, on one of the instances that make this call. The schedule is a {@link #singleton} of this name.
+     * The current period runs at once unless it has run already. A run that fails is not repeated, and missed periods are not made up.
+     *
+     * @param period whole seconds, up to 366 days. Periods are aligned to the Unix epoch, and follow the nodes' clocks
+     */
+    public Registration oncePer(String name, Duration period, Runnable job) {
+        return oncePer(name, period, (start, term) -> job.run());
+    }
+
+    /** As {@link #oncePer(String, Duration, Runnable)}, for a job that needs the start of its period, or the term to fence its writes. */
+    public Registration oncePer(String name, Duration period, BiConsumer<Instant, HeldLock> job) {
+        var schedule = new PeriodicJob(nodes, name, new JobPeriod(period), job, clockCheckInterval);
+        return new BackgroundLoop(nodes, "job " + name, new SingletonCampaign(nodes, name, schedule))
+                .startDespiteOutage();
+    }
+
+    /**
+     * Does one run of a job on the calling thread, for programs that have a scheduler of their own. The instance leads the election of this
+     * name while the job runs.
+     *
+     * @param due the scheduled time, to the second, which must be the same on all instances
+     * @return false if this run or a later one has been claimed, or if an earlier run is still under way
+     * @throws ParleyException without running the job, also if {@code due} is more than a minute ahead of the node's clock
+     */
+    public boolean runOnce(String name, Instant due, Runnable job) {
+        return new RunClaims(nodes, name).runOnce(now -> due, job);
+    }
+
+    /** As {@link #runOnce(String, Instant, Runnable)}, for the current period as {@link #oncePer} counts it. */
+    public boolean runOnce(String name, Duration period, Runnable job) {
+        return new RunClaims(nodes, name).runOnce(new JobPeriod(period)::startAt, job);
+    }
+
+    /**
+     * Lists an address among the {@link #instances} of a service until the result is closed. An entry that expires is written again.
+     *
+     * @throws ParleyException if a node refuses the entry. During an outage, the call returns after 5 s, and the attempts go on
+     */
+    public Registration register(String service, String address) {
+        var entry = new ServiceEntry(nodes, service, address);
+        return new BackgroundLoop(nodes, "registration of " + service, entry).startDespiteOutage();
+    }
+
+    /**
+     * Follows the sorted addresses of a service's instances, through failovers and compactions.
+     *
+     * @param listener gets the first list before this method returns, and each different one on a thread of the client. If it throws for a
+     *     later list, it gets the current list again after a pause
+     * @throws ParleyException if the first list cannot be read
+     */
+    public LiveValue<List<String>> instances(String service, Consumer<? super List<String>> listener) {
+        return LiveValue.follow(nodes, "list of " + service, new AddressSource(nodes, service), listener);
+    }
+
+    /** As {@link #instances(String, Consumer)}, for a program that calls {@link LiveValue#get()} whenever it needs the list. */
+    public LiveValue<List<String>> instances(String service) {
+        return instances(service, addresses -> {});
+    }
+
+    /** The group of this name, which exists while it has members. */
+    public GroupClient group(String name) {
+        return new GroupClient(nodes, name);
+    }
+
+    /** The singletons that the cluster runs on its own nodes. */
+    public ProcessClient processes() {
+        return new ProcessClient(nodes);
+    }
+
+    /** The entries of the cluster-wide configuration. */
+    public ClusterConfig config() {
+        return new ClusterConfig(nodes);
     }
 
     /**
@@ -140,5 +215,14 @@ public final class ParleyClient {
     /** As {@link #bind(String, Class, Consumer)}, for a program that looks at {@link ConfigBinding#get()} whenever it needs the value. */
     public <T> ConfigBinding<T> bind(String path, Class<T> type) {
         return bind(path, type, value -> {});
+    }
+
+    /**
+     * Stops the singletons and jobs, ends the registrations, locks, leases, watches and bindings, and releases the client's threads and
+     * connections. Later requests fail with a {@link ParleyException}.
+     */
+    @Override
+    public void close() {
+        nodes.resources().close();
     }
 }

@@ -3,6 +3,9 @@ package dev.parley.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.parley.client.failover.RequestFailure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /** A call that did not succeed, and whether it changed something nevertheless. */
 public final class ParleyException extends RuntimeException {
@@ -25,7 +28,7 @@ public final class ParleyException extends RuntimeException {
     private final int status;
 
     ParleyException(Outcome outcome, String message, JsonNode problem, int status) {
-        super(message);
+        super(withViolations(message, problem));
         this.outcome = outcome;
         this.problem = problem;
         this.status = status;
@@ -38,7 +41,7 @@ public final class ParleyException extends RuntimeException {
     static ParleyException of(RequestFailure failure) {
         Outcome outcome = failure.isInDoubt() ? Outcome.UNKNOWN : Outcome.NOT_APPLIED;
         String message = String.valueOf(failure.getMessage());
-        if (failure.isTemporary()) {
+        if (failure.isTemporary() && !failure.is("too-few-votes")) {
             return new ParleyException(
                     outcome, "no node completed the request in time: " + message, MissingNode.getInstance(), 503);
         }
@@ -47,7 +50,19 @@ public final class ParleyException extends RuntimeException {
                 .orElseGet(() -> new ParleyException(outcome, message));
     }
 
-    boolean isUnavailable() {
+    static ParleyException closed() {
+        return new ParleyException(Outcome.NOT_APPLIED, "the client has been closed");
+    }
+
+    private static String withViolations(String message, JsonNode problem) {
+        List<String> unmentioned = violations(problem).stream()
+                .filter(violation -> !message.contains(violation))
+                .toList();
+        return unmentioned.isEmpty() ? message : message + " (" + String.join("; ", unmentioned) + ")";
+    }
+
+    /** Whether the cause is an outage, so that the same call may succeed later. */
+    public boolean isUnavailable() {
         return status == 503;
     }
 
@@ -72,6 +87,25 @@ public final class ParleyException extends RuntimeException {
     public String type() {
         String type = problem().path("type").asText("");
         return type.substring(type.lastIndexOf(':') + 1);
+    }
+
+    /** The permission for whose lack the request was refused, such as {@code write lock indexer}. */
+    public Optional<String> missingPermission() {
+        return Optional.ofNullable(problem().path("missing").textValue());
+    }
+
+    /** Why a value was refused, each as {@code <path>: <rule>}. If a node voted against the value, the rule begins with that node's name. */
+    public List<String> violations() {
+        return violations(problem());
+    }
+
+    private static List<String> violations(JsonNode problem) {
+        List<String> violations = new ArrayList<>();
+        for (JsonNode error : problem.path("errors")) {
+            violations.add(
+                    error.path("field").asText() + ": " + error.path("rule").asText());
+        }
+        return List.copyOf(violations);
     }
 
     /** What the node said, or a missing node. */

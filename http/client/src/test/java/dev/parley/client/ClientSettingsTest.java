@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class ClientSettingsTest {
     @Test
     void theEnvironmentOfTheCommandLineHolds() {
-        ClientSettings settings = ClientSettings.from(Map.of(
+        ClientSettings settings = ClientSettings.fromEnvironment(Map.of(
                 "PARLEY_ENDPOINT",
                 "https://10.0.0.1:7070/, n2:7070",
                 "PARLEY_CA_FILE",
@@ -31,7 +31,23 @@ class ClientSettingsTest {
                 settings.files());
         assertEquals(
                 List.of(URI.create("http://127.0.0.1:7070")),
-                ClientSettings.from(Map.of("PARLEY_ENDPOINT", "")).endpoints());
+                ClientSettings.fromEnvironment(Map.of("PARLEY_ENDPOINT", "")).endpoints());
+    }
+
+    @Test
+    void theEnvironmentNamesTheInstance() {
+        ClientSettings settings =
+                ClientSettings.fromEnvironment(Map.of("PARLEY_CLIENT", " web-1, zone=a,version=1.0+7,\r\n"));
+
+        assertEquals("web-1,version=1.0+7,zone=a", HttpClientTransport.identity(settings));
+        assertEquals(
+                "b,version=1.0+7,zone=c",
+                HttpClientTransport.identity(settings.withName("b").withLabel("zone", "c")));
+        for (String malformed : List.of("web 1", "web-1,zone", "zone=a")) {
+            assertThrows(
+                    IllegalArgumentException.class,
+                    () -> ClientSettings.fromEnvironment(Map.of("PARLEY_CLIENT", malformed)));
+        }
     }
 
     @Test

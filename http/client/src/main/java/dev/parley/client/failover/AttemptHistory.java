@@ -32,11 +32,17 @@ final class AttemptHistory {
             byte[] body = answered.response().body();
             rejection = new Rejection(answered.response().status(), body, transport.parse(body));
             rejectedBy = node;
+            // All attempts share one proposal, so its defeat is final, and a retry would only replay the response.
+            boolean isDefeated = rejection.problem().has("proposal") && !answered.isInDoubt();
+            inDoubt &= !isDefeated;
             if (!answered.isTemporary()) {
                 throw new RequestFailure(
                         Reason.REFUSED, rejection.summary(), inDoubt && !answered.coversEarlierAttempts(), rejection);
             }
             causes.put(node, node + " responded with " + rejection.summary());
+            if (isDefeated) {
+                throw failure(Reason.UNAVAILABLE);
+            }
         } else if (attempt instanceof Attempt.Unanswered unanswered) {
             causes.put(node, unanswered.description());
         }

@@ -55,6 +55,15 @@ public record ClientRequest(String method, String target, Map<String, String> he
         return new ClientRequest(method, target, more, body, effect);
     }
 
+    /** @param revision that changed the item last; 0 if the item must not exist */
+    public ClientRequest ifRevision(long revision) {
+        return revision == 0 ? with("If-None-Match", "*") : with("If-Match", "\"" + revision + "\"");
+    }
+
+    public boolean isConditional() {
+        return headers.containsKey("If-Match") || headers.containsKey("If-None-Match");
+    }
+
     public ClientRequest without(String header) {
         Map<String, String> fewer = new TreeMap<>(headers);
         fewer.remove(header);

@@ -88,8 +88,29 @@ public final class LockWaiter {
         try {
             return waiting.get();
         } catch (RuntimeException failure) {
+            if (failure instanceof RequestFailure request && request.isInDoubt()) {
+                findPlaceAfterInterrupt();
+            }
             withdraw();
             throw failure;
+        }
+    }
+
+    /** An interrupt may have cut off the response that names the lease. The request's idempotency key brings that response back. */
+    private void findPlaceAfterInterrupt() {
+        ClientRequest sent = entry;
+        if (sent == null || place != null || !ownsLease() || !Thread.interrupted()) {
+            return;
+        }
+        try {
+            byte[] body = failover.send(sent, RequestTimeouts.within(WITHDRAWAL_TIMEOUT))
+                    .body();
+            place = new LeaseRenewer(
+                    failover, failover.transport().parse(body).path("lease").asText(), ttl, "");
+        } catch (RuntimeException unreachable) {
+            // The place, if there is one, ends with its lease.
+        } finally {
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -13,8 +13,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -26,12 +24,6 @@ import org.jspecify.annotations.Nullable;
  * caller waits only for as long as its time limit and the {@link SilenceDetector} allow.
  */
 final class MonitoredExchange {
-    static final ExecutorService THREADS = Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "parley-request");
-        thread.setDaemon(true);
-        return thread;
-    });
-
     /** A node sends something on every stream of events at least every 15 seconds. */
     private static final Duration STREAM_SILENCE = Duration.ofSeconds(25);
 
@@ -101,7 +93,7 @@ final class MonitoredExchange {
 
     private <T> T await(Callable<T> operation, Duration quiet, Duration timeout) throws IOException {
         long deadline = System.nanoTime() + timeout.toNanos();
-        Future<T> result = THREADS.submit(operation);
+        Future<T> result = failover.transport().threads().submit(operation);
         pending = result;
         try (var detector = new SilenceDetector(failover, node, request.isRepeatable(), quiet)) {
             while (verdict == Verdict.WAIT && !closed) {
@@ -134,7 +126,7 @@ final class MonitoredExchange {
         if (operation != null) {
             operation.cancel(true);
         }
-        THREADS.execute(() -> {
+        failover.transport().threads().execute(() -> {
             try {
                 exchange.close();
             } catch (IOException ignored) {

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpHeaders;
 import java.time.Duration;
+import java.util.concurrent.ExecutorService;
 
 /** Carries single requests to single nodes. A transport never retries, and may block: {@link Failover} limits all waiting. */
 public interface NodeTransport {
@@ -20,6 +21,14 @@ public interface NodeTransport {
     JsonNode parse(byte[] text);
 
     String newIdempotencyKey();
+
+    /** Runs the blocking operations of the exchanges. A transport that can be closed has threads of its own. */
+    default ExecutorService threads() {
+        return RequestThreads.SHARED;
+    }
+
+    /** Releases the transport's connections and threads. */
+    default void close() {}
 
     /** One request and its response. The methods are called from different threads. */
     interface Exchange {

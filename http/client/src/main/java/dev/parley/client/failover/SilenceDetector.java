@@ -107,7 +107,7 @@ final class SilenceDetector implements AutoCloseable {
         private final Future<?> task;
 
         Probe(URI target) {
-            task = MonitoredExchange.THREADS.submit(() -> {
+            task = failover.transport().threads().submit(() -> {
                 var exchange = failover.transport()
                         .prepare(target, ClientRequest.get("/readyz"), GIVE_UP_AFTER.plus(PROBE_INTERVAL));
                 try {

@@ -368,6 +368,19 @@ class JavaAppClientTest {
         until(() -> !follower.isAlive());
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCanaryThatRejectsItsFirstValueStartsWithTheStableOne(boolean byPath, @TempDir Path emptyCache) {
+        String name = "newcomer-" + byPath;
+        put(name + "/prod/db/max-size", "20");
+        String rollout = rollOut(name + "/prod/db/max-size", "5000");
+
+        try (var pool = bindCanary(name, byPath, emptyCache)) {
+            assertEquals(20, pool.get().maxSize());
+            awaitField(rollout, "/reason", name + " rejected it: too many connections");
+        }
+    }
+
     private static ConfigBinding<Pool> bindCanary(String name, boolean byPath, Path cache) {
         ParleyClient parley =
                 ParleyClient.of(settings(name).withLabel("zone", "a").withCache(cache));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.http.server.TestServer;
+import dev.parley.store.replica.SingleNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -40,9 +41,11 @@ class JavaPageTest {
                 .map(block -> block.group(1))
                 .toList();
         assertTrue(blocks.size() > 4, "the examples were not found");
-        try (TestServer server = TestServer.start();
+        try (SingleNode node = SingleNode.start();
+                TestServer server = JavaCallsTest.listenWithKinds(node);
                 URLClassLoader loader =
                         new URLClassLoader(new URL[] {classes.toUri().toURL()})) {
+            node.useNewestFormat();
             server.put("/v1/config/orders/_base/db/max-size", "10");
             server.put("/v1/config/orders/prod/db/max-size", "20");
             server.put("/v1/config/orders/_base/db/timeout", "\"30s\"");
@@ -73,13 +76,13 @@ class JavaPageTest {
 
     private void compile(String connected, List<String> blocks) throws IOException {
         var source = new StringBuilder(
-                "import dev.parley.client.*;\nimport java.time.Duration;\nimport java.util.Optional;\npublic class Examples {\n");
+                "import dev.parley.client.*;\nimport java.time.Duration;\nimport java.util.*;\nimport java.util.concurrent.*;\npublic class Examples {\n");
         for (String block : blocks) {
             source.append("public static void example%d(java.io.PrintStream out) throws Exception {\n"
                             .formatted(blocks.indexOf(block) + 1))
                     .append(connected)
                     .append(block.replace("System.out", "out"))
-                    .append("}\n");
+                    .append("parley.close();\n}\n");
         }
         Path file = Files.writeString(classes.resolve("Examples.java"), source.append("}\n"));
         var errors = new ByteArrayOutputStream();

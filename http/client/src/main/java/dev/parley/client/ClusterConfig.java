@@ -1,0 +1,155 @@
+package dev.parley.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.client.bind.ValueBinder;
+import dev.parley.client.bind.ValueEncoder;
+import dev.parley.client.bind.VerbatimJson;
+import dev.parley.client.failover.ClientRequest;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and changes entries of the cluster-wide configuration. Get one from {@link ParleyClient#config}. Immutable.
+ *
+ * <p>The nodes vote on each change. A call that returns has committed its change. Every other result is a {@link ParleyException}, whose
+ * {@linkplain ParleyException#outcome outcome} says whether the change may have happened.
+ */
+public final class ClusterConfig {
+    /**
+     * A change that is in force.
+     *
+     * @param pending the nodes that did not confirm in time that they have applied the change; empty without {@link #waitingForAll}
+     */
+    public record Commit(long revision, List<String> pending) {}
+
+    /** @param revision that changed the entry last, as {@link #ifRevision} expects it */
+    public record Stored<T>(T value, long revision) {}
+
+    private static final String ENTRIES = "/v1/config/";
+
+    private final Nodes nodes;
+    private final UnaryOperator<ClientRequest> headers;
+    private final boolean waitsForAll;
+
+    /** The members that a release has besides its changes. */
+    private final ObjectNode fields;
+
+    ClusterConfig(Nodes nodes) {
+        this(nodes, UnaryOperator.identity(), false, NodeReply.JSON.createObjectNode());
+    }
+
+    private ClusterConfig(Nodes nodes, UnaryOperator<ClientRequest> headers, boolean waitsForAll, ObjectNode fields) {
+        this.nodes = nodes;
+        this.headers = headers;
+        this.waitsForAll = waitsForAll;
+        this.fields = fields;
+    }
+
+    /**
+     * Returns a view whose change of one path is refused with {@code precondition-failed} unless the entry has this revision.
+     *
+     * @param revision 0 if the entry must not exist
+     */
+    public ClusterConfig ifRevision(long revision) {
+        return new ClusterConfig(nodes, request -> headers.apply(request).ifRevision(revision), waitsForAll, fields);
+    }
+
+    /** Returns a view whose changes are refused with {@code precondition-failed} if an entry below a prefix has changed after a revision. */
+    public ClusterConfig ifUnchanged(List<String> prefixes, long revision) {
+        ObjectNode more = fields.deepCopy();
+        prefixes.forEach(more.putObject("unchanged").put("since", revision).putArray("prefixes")::add);
+        return new ClusterConfig(nodes, headers, waitsForAll, more);
+    }
+
+    /** Returns a view whose changes are refused with {@code fenced} once the lock or the singleton's term has ended. */
+    public ClusterConfig fencedBy(HeldLock lock) {
+        return new ClusterConfig(
+                nodes, request -> headers.apply(request).with("Parley-Fence", lock.fence()), waitsForAll, fields);
+    }
+
+    /** Returns a view whose changes wait a few seconds for all nodes to apply them, and name the others in {@link Commit#pending}. */
+    public ClusterConfig waitingForAll() {
+        return new ClusterConfig(nodes, headers, true, fields);
+    }
+
+    /** Returns a view whose changes have this comment in the history. */
+    public ClusterConfig withComment(String comment) {
+        return new ClusterConfig(nodes, headers, waitsForAll, fields.deepCopy().put("comment", comment));
+    }
+
+    /**
+     * Reads the stable value of one entry. Unlike a binding, the call merges no layers, opens no secrets, and takes no part in roll-outs.
+     *
+     * @throws IllegalArgumentException if the value does not fit the type, or is JSON's {@code null}
+     */
+    public <T> Optional<Stored<T>> get(String path, Class<T> type) {
+        return nodes.find(ClientRequest.get(ENTRIES + ClientRequest.path(path) + "?client="), "no-such-path")
+                .map(reply -> new Stored<>(
+                        ValueBinder.REQUIRING_MEMBERS.bind(List.of(reply.json()), type), reply.number("ETag")));
+    }
+
+    /**
+     * Sets one entry on all nodes.
+     *
+     * @param value of any type that a binding can read. A string is stored as a JSON string
+     */
+    public Commit setClusterWide(String path, Object value) {
+        if (fields.has("unchanged")) {
+            return setClusterWide(Map.of(path, value));
+        }
+        return changeOne("PUT", path, VerbatimJson.write(toJson(path, value)));
+    }
+
+    /** Sets several entries, either all or none. */
+    public Commit setClusterWide(Map<String, ?> values) {
+        return setClusterWide(values, List.of());
+    }
+
+    /** Sets some entries and deletes others, either all or none. */
+    public Commit setClusterWide(Map<String, ?> values, Collection<String> deletions) {
+        ObjectNode release = fields.deepCopy();
+        ArrayNode changes = release.putArray("changes");
+        values.forEach((path, value) -> changes.addObject().put("path", path).set("value", toJson(path, value)));
+        deletions.forEach(path -> changes.addObject().put("path", path).put("delete", true));
+        ClientRequest request = ClientRequest.post("/v1/config-releases", release);
+        if (changes.size() > 1 && headers.apply(request).isConditional()) {
+            throw new IllegalArgumentException("ifRevision applies to one path; use ifUnchanged for several");
+        }
+        return commit(request);
+    }
+
+    /** Deletes one entry, which need not exist. */
+    public Commit delete(String path) {
+        return fields.has("unchanged")
+                ? setClusterWide(Map.of(), List.of(path))
+                : changeOne("DELETE", path, new byte[0]);
+    }
+
+    private static JsonNode toJson(String path, @Nullable Object value) {
+        return ValueEncoder.toJson(Objects.requireNonNull(value, () -> "the value of " + path + " is null"));
+    }
+
+    private Commit changeOne(String method, String path, byte[] body) {
+        String query = fields.has("comment")
+                ? "?comment=" + ClientRequest.encode(fields.path("comment").asText())
+                : "";
+        return commit(ClientRequest.write(method, ENTRIES + ClientRequest.path(path) + query, body));
+    }
+
+    private Commit commit(ClientRequest request) {
+        NodeReply reply = nodes.send(headers.apply(waitsForAll ? request.withParameter("applied=all") : request));
+        List<String> pending = new ArrayList<>();
+        if (reply.status() != 204) {
+            reply.json().path("pending").forEach(node -> pending.add(node.asText()));
+        }
+        return new Commit(reply.number("Parley-Revision"), List.copyOf(pending));
+    }
+}

@@ -1,0 +1,12 @@
+package dev.parley.client;
+
+/** The work of a {@linkplain ParleyClient#singleton singleton}. */
+@FunctionalInterface
+public interface SingletonTask {
+    /**
+     * Works until the thread is interrupted, which happens when the term is lost or the singleton is closed.
+     *
+     * @param term the leadership, with which the task should {@linkplain KeyClient#fencedBy fence} its writes
+     */
+    void run(HeldLock term) throws Exception;
+}

@@ -1,0 +1,75 @@
+package dev.parley.client.memory;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Serves the entries of the configuration. Every change that meets its conditions is committed at once. */
+final class MemoryConfig {
+    private final MemoryKeyspace entries;
+    private final AtomicLong revision;
+
+    MemoryConfig(MemoryKeyspace entries, AtomicLong revision) {
+        this.entries = entries;
+        this.revision = revision;
+    }
+
+    MemoryResponse serveEntry(MemoryRequest request) {
+        if (request.is("GET")) {
+            JsonNode entry = entries.get(request.rest());
+            if (entry.isMissingNode()) {
+                throw new MemoryRefusal(404, "no-such-path");
+            }
+            return MemoryResponse.ok(entry.path("value")).with("ETag", entry.path("mod_revision"));
+        }
+        ObjectNode change = MemoryResponse.object().put("path", request.rest());
+        if (request.is("PUT")) {
+            change.set("value", request.json());
+        }
+        return commit(request, List.of(change));
+    }
+
+    MemoryResponse serveRelease(MemoryRequest request) {
+        JsonNode release = request.json();
+        long since = release.at("/unchanged/since").asLong();
+        for (JsonNode prefix : release.at("/unchanged/prefixes")) {
+            if (!entries.eventsAfter(since, MemoryResponse.object().set("prefix", prefix))
+                    .isEmpty()) {
+                throw new MemoryRefusal(412, "precondition-failed");
+            }
+        }
+        return commit(request, release.path("changes"));
+    }
+
+    private MemoryResponse commit(MemoryRequest request, Iterable<JsonNode> changes) {
+        NavigableSet<String> paths = new TreeSet<>();
+        entries.select(MemoryResponse.object())
+                .forEach(entry -> paths.add(entry.path("path").asText()));
+        for (JsonNode change : changes) {
+            String path = change.path("path").asText();
+            request.checkPrecondition(entries.get(path).path("mod_revision").asLong());
+            if (change.has("value")) {
+                paths.add(path);
+            } else {
+                paths.remove(path);
+            }
+        }
+        if (paths.stream().anyMatch(path -> Objects.requireNonNullElse(paths.ceiling(path + "/"), "")
+                .startsWith(path + "/"))) {
+            throw new MemoryRefusal(409, "path-conflict");
+        }
+        revision.incrementAndGet();
+        for (JsonNode change : changes) {
+            if (change.has("value")) {
+                entries.put(change);
+            } else {
+                entries.delete(change);
+            }
+        }
+        return MemoryResponse.ok(MemoryResponse.object());
+    }
+}

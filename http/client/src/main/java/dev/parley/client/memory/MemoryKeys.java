@@ -1,0 +1,115 @@
+package dev.parley.client.memory;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Serves keys and transactions. */
+final class MemoryKeys {
+    private final MemoryKeyspace keys;
+    private final MemoryLeases leases;
+    private final AtomicLong revision;
+
+    MemoryKeys(MemoryKeyspace keys, MemoryLeases leases, AtomicLong revision) {
+        this.keys = keys;
+        this.leases = leases;
+        this.revision = revision;
+    }
+
+    MemoryResponse serve(MemoryRequest request) {
+        ObjectNode query = request.parameters();
+        if (!request.rest().isEmpty()) {
+            query.put("key", request.rest());
+        } else if (!query.has("start")
+                && (request.is("GET")
+                        ? !query.has("prefix")
+                        : request.parameter("prefix").isEmpty())) {
+            throw new MemoryRefusal(400, "malformed-key");
+        }
+        if (request.is("GET")) {
+            return query.has("key") ? read(keys.get(request.rest())) : MemoryResponse.ok(list(query));
+        }
+        request.checkPrecondition(keys.get(request.rest()).path("mod_revision").asLong());
+        leases.requireIfNamed(query);
+        revision.incrementAndGet();
+        if (request.is("DELETE")) {
+            int deleted = keys.delete(query);
+            return MemoryResponse.ok(MemoryResponse.object().put("deleted", deleted))
+                    .with("Parley-Deleted", deleted);
+        }
+        if (query.has("ttl")) {
+            query.put("lease", leases.grant(query));
+        }
+        keys.put(query.put("content_type", request.header("Content-Type"))
+                .put(
+                        "value_base64",
+                        Base64.getEncoder().encodeToString(request.raw().body())));
+        return MemoryResponse.ok(query.retain("lease"));
+    }
+
+    private static MemoryResponse read(JsonNode item) {
+        if (item.isMissingNode()) {
+            throw new MemoryRefusal(404, "no-such-key");
+        }
+        return MemoryResponse.of(
+                        200,
+                        Base64.getDecoder().decode(item.path("value_base64").asText()))
+                .with("Content-Type", item.path("content_type").asText())
+                .with("ETag", item.path("mod_revision"))
+                .with("Parley-Create-Revision", item.path("create_revision"))
+                .with("Parley-Version", item.path("version"));
+    }
+
+    private ObjectNode list(JsonNode range) {
+        List<ObjectNode> items = keys.select(range);
+        int limit = range.path("limit").asInt(items.size());
+        ObjectNode page =
+                MemoryResponse.object().put("revision", revision.get()).put("more", items.size() > limit);
+        items.stream().limit(limit).forEach(page.putArray("items")::add);
+        return page;
+    }
+
+    MemoryResponse commit(JsonNode transaction) {
+        boolean succeeded = true;
+        for (JsonNode comparison : transaction.path("compare")) {
+            succeeded &= holds(comparison, keys.get(comparison.path("key").asText()));
+        }
+        JsonNode branch = transaction.path(succeeded ? "success" : "failure");
+        branch.findValues("put").forEach(leases::requireIfNamed);
+        if (branch.findValue("put") != null || branch.findValue("delete") != null) {
+            revision.incrementAndGet();
+        }
+        ObjectNode response =
+                MemoryResponse.object().put("succeeded", succeeded).put("revision", revision.get());
+        ArrayNode results = response.putArray("results");
+        branch.forEach(operation -> perform(operation, results.addObject()));
+        return MemoryResponse.ok(response);
+    }
+
+    private static boolean holds(JsonNode comparison, JsonNode item) {
+        return switch (comparison.path("target").asText()) {
+            case "value" -> comparison.path("value_base64").equals(item.path("value_base64"));
+            case "version" ->
+                item.path("version").asLong() > comparison.path("version").asLong();
+            default ->
+                item.path("mod_revision").asLong()
+                        == comparison.path("mod_revision").asLong();
+        };
+    }
+
+    private void perform(JsonNode operation, ObjectNode result) {
+        if (operation.has("put")) {
+            keys.put(operation.path("put"));
+        } else if (operation.has("get")) {
+            result.putObject("get")
+                    .set("item", keys.get(operation.at("/get/key").asText()));
+        } else if (operation.has("delete")) {
+            result.putObject("delete").put("deleted", keys.delete(operation.path("delete")));
+        } else {
+            result.set("range", list(operation.path("range")));
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package dev.parley.client.memory;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Serves the members of groups, and supervised singletons, which stay pending because there is no node to run them. */
+final class MemoryRegistry {
+    private final Map<String, JsonNode> membersByPath = new HashMap<>();
+    private final Map<String, JsonNode> singletons = new HashMap<>();
+
+    MemoryResponse serveGroup(MemoryRequest request) {
+        if (request.is("GET")) {
+            return members(request.rest() + "/members/");
+        }
+        if (request.is("PUT")) {
+            membersByPath.put(request.rest(), request.json());
+        } else {
+            membersByPath.remove(request.rest());
+        }
+        return MemoryResponse.empty(204);
+    }
+
+    private MemoryResponse members(String prefix) {
+        ObjectNode group = MemoryResponse.object();
+        ArrayNode members = group.putArray("members");
+        membersByPath.forEach((path, data) -> {
+            if (path.startsWith(prefix)) {
+                members.addObject()
+                        .put("member", path.substring(prefix.length()))
+                        .set("data", data);
+            }
+        });
+        return MemoryResponse.ok(group);
+    }
+
+    MemoryResponse serveSingleton(MemoryRequest request) {
+        JsonNode specification = request.json();
+        String name = specification.path("name").asText(request.rest());
+        if (request.is("POST")
+                && !singletons.computeIfAbsent(name, absent -> specification).equals(specification)) {
+            throw new MemoryRefusal(409, "name-taken");
+        }
+        if (!singletons.containsKey(name)) {
+            throw new MemoryRefusal(404, "no-such-process");
+        }
+        if (request.is("DELETE")) {
+            singletons.remove(name);
+        }
+        return MemoryResponse.ok(MemoryResponse.object().put("name", name).put("state", "pending"));
+    }
+}

@@ -1,0 +1,92 @@
+package dev.parley.http.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.parley.client.ClientSettings;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyException;
+import dev.parley.coordination.process.Kinds;
+import dev.parley.coordination.process.ProcessHost;
+import dev.parley.coordination.process.kind.InstalledKinds;
+import dev.parley.http.api.process.ProcessService;
+import dev.parley.http.server.TestServer;
+import dev.parley.store.replica.SingleNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** The calls against a real node. No lease expires by itself there, so whatever ends was ended by the client. */
+@Execution(ExecutionMode.CONCURRENT)
+class JavaCallsTest extends ClientCallsContract {
+    private final SingleNode node = SingleNode.start();
+    private final TestServer server = listenWithKinds(node);
+    private final List<ParleyClient> clients = new ArrayList<>();
+
+    /** The server accepts the specifications of processes, but runs none. */
+    static TestServer listenWithKinds(SingleNode node) {
+        return TestServer.listen(node.replica(), new ProcessService() {
+            @Override
+            public Kinds kinds() {
+                return InstalledKinds.with(List.of());
+            }
+
+            @Override
+            public Optional<ProcessHost> host() {
+                return Optional.empty();
+            }
+        });
+    }
+
+    @BeforeEach
+    void upgrade() {
+        node.useNewestFormat();
+    }
+
+    @AfterEach
+    void close() {
+        clients.forEach(ParleyClient::close);
+        JavaClientTest.stop(server);
+        node.close();
+    }
+
+    @Override
+    ParleyClient client() {
+        clients.add(ParleyClient.of(ClientSettings.of("127.0.0.1:" + server.port())
+                .withName("client-" + (clients.size() + 1))
+                .withLockTtl(Duration.ofSeconds(9))));
+        return clients.getLast();
+    }
+
+    @Override
+    void expireLeases() {
+        server.get("/v1/leases").json().findValuesAsText("id").forEach(id -> server.delete("/v1/leases/" + id));
+    }
+
+    @Test
+    void aNodeRefusesAPreconditionForSeveralPaths() {
+        String release = "{\"changes\":[{\"path\":\"a\",\"value\":1},{\"path\":\"b\",\"value\":2}]}";
+
+        assertEquals(
+                400,
+                server.post("/v1/config-releases", release, "If-None-Match: *").status());
+    }
+
+    @Test
+    void aRefusalNamesEveryValueThatBreaksTheSchema() {
+        server.put("/v1/config-schemas/limits/", "{\"type\":\"integer\"}");
+
+        ParleyException refusal = assertRefused(
+                "rejected", () -> client().config().setClusterWide(Map.of("limits/a", "x", "limits/b", "y")));
+
+        assertEquals(2, refusal.violations().size());
+        assertTrue(refusal.violations().stream().allMatch(String.valueOf(refusal.getMessage())::contains));
+    }
+}
