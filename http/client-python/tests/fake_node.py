@@ -100,7 +100,7 @@ class _Handler(BaseHTTPRequestHandler):
             return
         status, headers, content = response
         content = content if isinstance(content, bytes) else json.dumps(content).encode()
-        self.send_response(status)
+        self.send_response_only(status)
         for name, value in {"Parley-Node": "fake", "Content-Length": str(len(content)), **headers}.items():
             if value:
                 self.send_header(name, value)
@@ -125,6 +125,6 @@ class LockService:
         self.grants = [(201, {}, {"token": 7, "lease": "9"})]
 
     def __call__(self, request):
-        if request.path.startswith("/v1/locks/"):
+        if request.path.startswith(("/v1/locks/", "/v1/elections/")):
             return self.grants.pop(0) if len(self.grants) > 1 else self.grants[0]
         return self.renewal if request.path.endswith(":keepalive") else (200, {}, {"revision": 1})

@@ -4,6 +4,7 @@ import os
 import subprocess
 import sys
 import textwrap
+import time
 from pathlib import Path
 
 import pytest
@@ -103,3 +104,29 @@ def test_a_process_that_a_callback_forks_does_not_follow(node):
         process.stdout.readline()
         node.publish({"db.pool": 30})
     assert len({request.headers["Parley-Session"] for request in node.requests}) == 1
+
+
+def test_a_child_follows_the_instances_and_leaves_the_registration_to_its_parent(node):
+    program = """
+        client.register("orders", "a:1")
+        orders = client.instances("orders")
+        if not os.fork():
+            signal.alarm(20)
+            client.keys.put("forked", "")
+            while not orders.value:
+                time.sleep(0.02)
+            print(*orders.value)
+            sys.exit()
+        os.wait()
+        """
+
+    def respond(request):
+        has_forked = any(each.path.endswith("forked") for each in node.requests)
+        events = [{"type": "put", "key": "services/orders/b:1", "value_base64": "Yjox"}] * has_forked
+        time.sleep(0.05)
+        return 200, {}, {"revision": 1, "lease": "9", "items": [], "events": events, "next": 0}
+
+    node.respond = respond
+    with start(node, program) as process:
+        assert process.stdout.read().split() == ["b:1"]
+    assert [request.path for request in node.requests if request.method == "DELETE"] == ["/v1/leases/9"]

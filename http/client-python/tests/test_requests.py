@@ -95,7 +95,8 @@ def test_conditions_and_unusual_keys(node, client):
 
 def test_lists_all_pages(node, client):
     def page(key, following):
-        return 200, {}, {"items": [{"key": key, "value_base64": "/w==", "mod_revision": 1}], "next": following}
+        items = [{"key": key, "value_base64": "/w==", "mod_revision": 1}]
+        return 200, {}, {"revision": 1, "items": items, "next": following}
 
     node.script(page("a", "x"), page("b", None))
     assert [(entry.key, entry.value) for entry in client.keys.list("")] == [("a", b"\xff"), ("b", b"\xff")]
@@ -175,4 +176,20 @@ def test_trusts_only_the_current_ca_file_and_presents_a_certificate(tmp_path, mo
         shutil.copy(tmp_path / "node.pem", tmp_path / "ca.pem")
         assert client.keys.put("a", "1") == client.keys.put("a", "2")
     assert len({request.port for request in node.requests}) == 1
+    node.stop()
+
+
+def test_trusts_an_intermediate_authority_without_its_root_but_not_its_sibling(tmp_path):
+    for name, issuer in (("root", ""), ("issuer", "root"), ("sibling", "root"), ("node", "issuer")):
+        command = f"openssl req -x509 -newkey ed25519 -nodes -subj /CN={name} -keyout {name}.key -out {name}.pem"
+        command += " -addext subjectAltName=IP:127.0.0.1" + (issuer and f" -CA {issuer}.pem -CAkey {issuer}.key")
+        subprocess.run(command.split(), cwd=tmp_path, check=True, capture_output=True)
+    tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    tls.load_cert_chain(tmp_path / "node.pem", tmp_path / "node.key")
+    node = FakeNode(tls)
+    node.script(WRITTEN)
+    with parley.Client(node.url, ca_file=tmp_path / "issuer.pem") as client:
+        assert client.keys.put("a", "1")
+    with parley.Client(node.url, ca_file=tmp_path / "sibling.pem") as client, pytest.raises(ConnectionError):
+        client.keys.put("a", "1")
     node.stop()

@@ -29,6 +29,8 @@ def on_loop(function: Callable[P, Coroutine[Any, Any, R]], timeout: float = 60.0
 
 def synchronous(function: Callable[P, R]) -> Callable[P, R]:
     """A coroutine that nobody awaits would accept every value, and pass every health check."""
+    if not callable(function):
+        raise TypeError(f"a callback must be a function, not {type(function).__name__}")
     if inspect.iscoroutinefunction(function):
         raise TypeError("wrap an async callback in parley.on_loop")
 

@@ -19,7 +19,7 @@ from ._errors import ConfigError, UnavailableError
 from ._failover import Cluster
 from ._instance import Version, has_vanished
 from ._reasons import describe, redact
-from ._session import Session
+from ._session import Session, Source
 
 T = TypeVar("T")
 
@@ -56,15 +56,14 @@ class Binding(Generic[T]):
     def __init__(
         self,
         cluster: Cluster,
-        application: str,
-        target: str,
-        convert: Callable[[dict[str, Any]], T],
+        source: Source,
+        convert: Callable[[dict[str, Any], dict[str, int]], T],
         on_change: Callable[[T], object] | None,
         health_check: Callable[[T], object],
         cache: Cache,
         timeout: float,
     ) -> None:
-        self._cluster, self._application, self._target, self._cache = cluster, application, target, cache
+        self._cluster, self._application, self._source, self._cache = cluster, source.application, source, cache
         self._convert, self._on_change, self._health_check = convert, on_change, health_check
         self._last_stable = cache.load()
         self._in_use: Version | None = None
@@ -91,7 +90,7 @@ class Binding(Generic[T]):
             self.close()
             raise
         if _fork.THREADS_STARVE:
-            _log.warning("uWSGI runs without enable-threads, so only reads keep %s up to date", application)
+            _log.warning("uWSGI runs without enable-threads, so only reads keep %s up to date", source.application)
         if _fork.must_not_poll():
             self._report_ending(_ending.Ending(orderly=True), _CLOSE_TIMEOUT)
             _fork.await_end(self._poller)
@@ -150,9 +149,7 @@ class Binding(Generic[T]):
         _ending.observer.subscribe(self._report_ending, self._session.instance.may_be_canary())
 
     def _open_session(self, timeout: float, parent: str) -> None:
-        self._session = Session(
-            self._cluster, self._application, self._target, parent, self._set_access, self._observe_ending
-        )
+        self._session = Session(self._cluster, self._source, parent, self._set_access, self._observe_ending)
         self._cache_lock = threading.Lock()
         self._applying: Version | None = None
         self._denied = False
@@ -276,9 +273,9 @@ class Binding(Generic[T]):
     def _apply(self, version: Version) -> str | None:
         self._applying = version
         try:
-            if self._dirty or self._in_use is None or self._in_use.text != version.text:
+            if self._dirty or self._in_use is None or not self._in_use.has_values_of(version):
                 with self._watchdog():
-                    value = self._convert(json.loads(version.text))
+                    value = self._convert(json.loads(version.text), version.ranks)
                     self._dirty = True
                     if self._on_change:
                         self._on_change(value)

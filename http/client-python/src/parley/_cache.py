@@ -26,7 +26,7 @@ class Cache:
         try:
             saved = json.loads(self._path.read_bytes())
             if saved["subject"] == self._subject and isinstance(json.loads(saved["values"]), dict):
-                return Version(saved["values"], empty=saved["empty"])
+                return Version(saved["values"], empty=saved["empty"], ranks=dict(saved.get("ranks", {})))
             _log.warning("ignoring the cache %s, which belongs to another binding", self._path)
         except FileNotFoundError:
             pass
@@ -42,7 +42,8 @@ class Cache:
             if version is None:
                 self._path.unlink(missing_ok=True)
             else:
-                self._replace(self._path, {"subject": self._subject, "empty": version.empty, "values": version.text})
+                content = {"empty": version.empty, "values": version.text, "ranks": version.ranks}
+                self._replace(self._path, {"subject": self._subject, **content})
         except OSError as error:
             _log.warning("cannot update the cache %s: %s", self._path, error)
 

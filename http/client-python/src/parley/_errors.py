@@ -12,6 +12,10 @@ class ParleyError(Exception):
     """The type of that refusal, such as `fenced`."""
     outcome: Literal["not-applied", "unknown"] = "not-applied"
     """Whether a write may have happened."""
+    missing_permission: str | None = None
+    """The permission that the request needs, such as `write config features/checkout`."""
+    violations: tuple[str, ...] = ()
+    """What a schema or a node objects to in a change of the configuration."""
 
 
 class UnavailableError(ParleyError, ConnectionError):
@@ -23,11 +27,11 @@ class AccessError(ParleyError, PermissionError):
 
 
 class ConflictError(ParleyError):
-    """A write's condition or fence did not hold."""
+    """A write's condition or fence did not hold, or a protection forbids the write."""
 
 
 class ConfigError(ParleyError, ValueError):
-    """The program rejected the configuration at its start."""
+    """The program rejected the configuration at its start, or a schema or a node rejected a change."""
 
 
 class LockTimeoutError(ParleyError, TimeoutError):

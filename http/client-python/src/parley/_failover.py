@@ -11,11 +11,12 @@ from collections.abc import Callable, Mapping, Sequence
 from urllib.parse import SplitResult
 
 from . import _fork
-from ._errors import AccessError, ConflictError, ParleyError, UnavailableError
+from ._errors import AccessError, ConfigError, ConflictError, ParleyError, UnavailableError
 from ._http import CANCEL_INTERVAL, CancelledError, Node, Reply
 from ._settings import Credentials
 
 _REFUSALS = {401: AccessError, 403: AccessError, 409: ConflictError, 412: ConflictError}
+_REFUSALS_BY_TYPE = {"rejected": ConfigError, "too-few-votes": UnavailableError}
 # The cluster remembers these refusals by the Idempotency-Key, so they also settle the earlier attempts.
 _FINAL_STATUSES = (404, 409, 412, 428)
 
@@ -26,6 +27,7 @@ class Cluster:
     def __init__(self, urls: Sequence[SplitResult], credentials: Credentials, identity: str, timeout: float) -> None:
         self.nodes = [Node(url, credentials) for url in urls]
         self.identity = identity
+        self.name = identity.partition(",")[0]
         self.timeout = timeout
         self._credentials = credentials
         self._current = 0
@@ -40,10 +42,11 @@ class Cluster:
         timeout: float | None = None,
         attempt: float = 2.0,
         hold: float = 0.0,
+        accepts: int = 304,
         retry_headers: Mapping[str, str] | None = None,
         cancelled: Callable[[], bool] = lambda: False,
     ) -> Reply:
-        """Returns a 2xx or 304 response.
+        """Returns a response whose status is 2xx or `accepts`.
 
         `hold` is how long a node may hold the request on purpose. `retry_headers` replace `headers` after the first
         attempt, and must not ask the node to hold the request.
@@ -76,10 +79,14 @@ class Cluster:
                         untrusted.add(node)
                         causes[node] += "; check PARLEY_CA_FILE"
                 else:
-                    if reply.status < 300 or reply.status == 304:
+                    if reply.status < 300 or reply.status == accepts:
                         in_doubt = True
                         return _from_parley(node, target, reply)
                     refusal = _refusal(node, reply)
+                    if refusal.type == "too-few-votes":
+                        # The proposal was aborted for good, and a retry would only get this response again.
+                        in_doubt = False
+                        raise refusal
                     if reply.status < 500 and reply.status not in (408, 429):
                         in_doubt &= not (refusal.type and reply.status in _FINAL_STATUSES)
                         raise refusal
@@ -111,8 +118,12 @@ def _refusal(node: Node, reply: Reply) -> ParleyError:
     problem = reply.json()
     kind = str(problem.get("type", "")).partition("urn:parley:problem:")[2]
     detail = f"{kind}: {problem.get('detail', '')}" if kind else "and not like a Parley node"
-    error = _REFUSALS.get(reply.status, ParleyError)(f"{node.url.geturl()} responded with {reply.status} {detail}")
+    violations = tuple(f"{each.get('field')}: {each.get('rule')}" for each in problem.get("errors", ())) if kind else ()
+    detail += "".join(f" {violation}" for violation in violations[:5] if violation not in detail)
+    error_class = _REFUSALS_BY_TYPE.get(kind) or _REFUSALS.get(reply.status, ParleyError)
+    error = error_class(f"{node.url.geturl()} responded with {reply.status} {detail}")
     error.status, error.type = reply.status, kind or None
+    error.missing_permission, error.violations = problem.get("missing"), violations
     return error
 
 

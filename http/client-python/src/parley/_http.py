@@ -41,6 +41,10 @@ class Reply:
             return {}
         return parsed if isinstance(parsed, dict) else {}
 
+    def mod_revision(self) -> int:
+        """Reads the ETag, which a proxy may have weakened."""
+        return int(self.headers["ETag"].strip('W/"'))
+
 
 class _Reader(io.RawIOBase):
     """Stands in for the socket of an HTTPResponse."""

@@ -20,6 +20,11 @@ class Version:
     empty: bool = False
     """Whether the application's own layers have no entry."""
     etag: str = ""
+    ranks: dict[str, int] = field(default_factory=dict)
+    """The position of each name's layer. It is empty unless some name has several spellings."""
+
+    def has_values_of(self, other: "Version") -> bool:
+        return (self.text, self.ranks) == (other.text, other.ranks)
 
 
 @dataclass(frozen=True)

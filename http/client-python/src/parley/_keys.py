@@ -39,8 +39,10 @@ class Change(Entry):
 class Watch:
     """Iterates over the changes below a prefix, each once and in order. After an error, iterating again resumes it."""
 
-    def __init__(self, cluster: Cluster, prefix: str, start: int | None) -> None:
-        self._cluster = cluster
+    def __init__(
+        self, cluster: Cluster, prefix: str, start: int | None, cancelled: Callable[[], bool] = lambda: False
+    ) -> None:
+        self._cluster, self._cancelled = cluster, cancelled
         self._target = f"/v1/watch?prefix={quote(prefix, safe='')}&base64"
         self._pending: deque[Change] = deque()
         self._closed = False
@@ -53,19 +55,25 @@ class Watch:
 
     def __next__(self) -> Change:
         with contextlib.suppress(CancelledError):
-            while not self._closed:
+            while not self._has_ended():
                 if self._pending:
                     return self._pending.popleft()
                 self._poll(f"&from={self._next}&wait={_WATCH_WAIT}s", _WATCH_WAIT)
                 if not self._pending and len(self._cluster.nodes) > 1:
                     # A node that is cut off from the cluster still serves watches. This request moves away from it.
                     with contextlib.suppress(ParleyError):
-                        self._cluster.send("GET", "/readyz", timeout=3, cancelled=lambda: self._closed)
+                        self._cluster.send("GET", "/readyz", timeout=3, cancelled=self._has_ended)
         raise StopIteration
+
+    def _has_ended(self) -> bool:
+        return self._closed or self._cancelled()
+
+    def _is_between_revisions(self) -> bool:
+        return not self._pending
 
     def _poll(self, query: str, hold: int) -> None:
         headers = {"Accept": "application/json"}
-        reply = self._cluster.send("GET", self._target + query, headers, hold=hold, cancelled=lambda: self._closed)
+        reply = self._cluster.send("GET", self._target + query, headers, hold=hold, cancelled=self._has_ended)
         page = reply.json()
         self._pending.extend(
             Change(event["key"], base64.b64decode(event.get("value_base64", "")), page["revision"], event["type"])
@@ -97,11 +105,11 @@ class Keys:
             if error.type == "no-such-key":
                 return None
             raise
-        return Entry(key, reply.body, int(reply.headers["ETag"].strip('W/"')))
+        return Entry(key, reply.body, reply.mod_revision())
 
     def put(self, key: str, value: str | bytes, *, if_revision: int | None = None, lock: Lock | None = None) -> int:
         """Returns the revision of the write. With `if_revision=0`, the key must not exist."""
-        headers = _write_headers(if_revision, lock)
+        headers = write_headers(if_revision, lock)
         if isinstance(value, str):
             value, headers["Content-Type"] = value.encode(), "text/plain; charset=utf-8"
         elif not isinstance(value, bytes):
@@ -110,18 +118,12 @@ class Keys:
 
     def delete(self, key: str, *, if_revision: int | None = None, lock: Lock | None = None) -> bool:
         """Returns whether the key existed."""
-        return self._send("DELETE", key, _write_headers(if_revision, lock)).headers.get("Parley-Deleted") != "0"
+        return self._send("DELETE", key, write_headers(if_revision, lock)).headers.get("Parley-Deleted") != "0"
 
     def list(self, prefix: str) -> Iterator[Entry]:
         """Iterates over the keys with this prefix, all as of one revision, and reads one page at a time."""
-        target, after = f"/v1/kv?prefix={quote(prefix, safe='')}&base64&limit=1000", ""
-        while True:
-            page = self._cluster.send("GET", target + after).json()
-            for item in page["items"]:
-                yield Entry(item["key"], base64.b64decode(item["value_base64"]), item["mod_revision"])
-            if not page["next"]:
-                return
-            after = f"&after={quote(page['next'], safe='')}"
+        for _, entries in read_pages(self._cluster, prefix, lambda: False):
+            yield from entries
 
     def watch(self, prefix: str, *, start: int | None = None) -> Watch:
         """Watches from the revision `start`, or else from the moment of this call."""
@@ -130,16 +132,32 @@ class Keys:
         return watch
 
     def _send(self, method: str, key: str, headers: dict[str, str], body: bytes = b"") -> Reply:
-        if not key:
-            raise ValueError("a key must not be empty")
-        path = "/v1/kv/" + quote(key).replace(".", "%2E")
-        # The node compares the paths, because a proxy that merges slashes or resolves dots would change the key.
-        if "//" in path or "/%2E" in path:
-            headers["Parley-Path"] = path
-        return self._cluster.send(method, path, headers, body)
+        path, path_headers = locate("/v1/kv/", key)
+        return self._cluster.send(method, path, headers | path_headers, body)
 
 
-def _write_headers(if_revision: int | None, lock: Lock | None) -> dict[str, str]:
+def locate(route: str, key: str) -> tuple[str, dict[str, str]]:
+    """Returns the path of a key or a configuration entry, and the headers that go with it."""
+    if not key:
+        raise ValueError("a key or a path must not be empty")
+    path = route + quote(key).replace(".", "%2E")
+    # The node compares the paths, because a proxy that merges slashes or resolves dots would change the key.
+    return path, {"Parley-Path": path} if "//" in path or "/%2E" in path else {}
+
+
+def read_pages(cluster: Cluster, prefix: str, cancelled: Callable[[], bool]) -> Iterator[tuple[int, list[Entry]]]:
+    """Yields the revision of the listing and the entries of each page."""
+    target, after = f"/v1/kv?prefix={quote(prefix, safe='')}&base64&limit=1000", ""
+    while True:
+        page = cluster.send("GET", target + after, cancelled=cancelled).json()
+        entries = [Entry(it["key"], base64.b64decode(it["value_base64"]), it["mod_revision"]) for it in page["items"]]
+        yield page["revision"], entries
+        if not page["next"]:
+            return
+        after = f"&after={quote(page['next'], safe='')}"
+
+
+def write_headers(if_revision: int | None, lock: Lock | None) -> dict[str, str]:
     headers = {"Idempotency-Key": uuid.uuid4().hex, "Parley-Fence": lock.fence if lock else ""}
     if if_revision == 0:
         headers["If-None-Match"] = "*"

@@ -6,12 +6,15 @@ import logging
 import threading
 import time
 import uuid
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
 
 from ._errors import ParleyError
 from ._failover import Cluster
 from ._http import CancelledError, Reply
 from ._instance import Instance, Poll, Version
+from ._spellings import has_rival_spellings, rank_names
+from ._values import flatten
 
 _log = logging.getLogger("parley")
 
@@ -23,14 +26,31 @@ _RETRY_DELAY = 1.0
 _UPGRADE_CHECK_INTERVAL = 600.0
 
 
+@dataclass(frozen=True)
+class Source:
+    """The configuration that a binding reads."""
+
+    application: str
+    profiles: Sequence[str]
+    is_typed: bool
+
+    @property
+    def target(self) -> str:
+        # Only the node knows which layer wins where one has a value and another has a section.
+        return self.query("secrets=open") + ("&as=tree" if self.is_typed else "")
+
+    def query(self, parameters: str) -> str:
+        profiles = f"&profiles={','.join(self.profiles)}" if self.profiles else ""
+        return f"/v1/config-apps/{self.application}?{parameters}{profiles}"
+
+
 class Session:
     """One process's polls for one application. `changed` guards the instance and the public fields."""
 
     def __init__(
         self,
         cluster: Cluster,
-        application: str,
-        target: str,
+        source: Source,
         parent: str,
         on_access: Callable[[bool], None],
         on_response: Callable[[], None],
@@ -41,7 +61,8 @@ class Session:
         self.failure: ParleyError | None = None
         self.missing: list[str] = []
         self.closed = False
-        self._cluster, self._application, self._target, self._on_access = cluster, application, target, on_access
+        self._cluster, self._source, self._on_access = cluster, source, on_access
+        self._application, self._target = source.application, source.target
         self._id, self._parent, self._on_response = uuid.uuid4().hex, parent, on_response
         self.family = parent or self._id
         """What the processes that this one forks name as their parent."""
@@ -135,6 +156,8 @@ class Session:
             missing = [item.strip() for item in reply.headers.get("Parley-Missing", "").split(",") if item.strip()]
             self._note_missing(missing)
             version = Version(json.dumps(values, sort_keys=True), stable != "false", "application" in missing, etag)
+            if self._source.is_typed and has_rival_spellings(flatten(values)):
+                version.ranks = self._read_ranks(reply)
         if self._denied:
             self._denied = False
             self._on_access(True)
@@ -146,6 +169,17 @@ class Session:
             self.failure = None
             self._on_response()
             self.changed.notify_all()
+
+    def _read_ranks(self, polled: Reply) -> dict[str, int]:
+        """Asks for the layers of exactly the values that a poll has delivered."""
+        target = self._source.query(f"as=explain&revision={polled.headers['Parley-Revision']}")
+        is_named = "Parley-Stable" in polled.headers
+        headers = {"Parley-Snapshot": polled.headers["ETag"]} if is_named else {"Parley-Client": ""}
+        explanation = self._cluster.send("GET", target, headers, cancelled=lambda: self.closed).json()
+        try:
+            return rank_names(explanation, self._application, self._source.profiles)
+        except (LookupError, ValueError):
+            raise ParleyError(f"the response for {self._application} does not name its layers") from None
 
     def _note_missing(self, items: list[str]) -> None:
         names = {"application": f"the application {self._application}"}

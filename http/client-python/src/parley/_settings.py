@@ -99,6 +99,8 @@ class Credentials:
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         if self._ca:
             context.load_verify_locations(self._ca)
+            # The file may name an intermediate authority without its root.
+            context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
         else:
             context.load_default_certs()
         if self._certificate:

@@ -1,8 +1,13 @@
 """The forms in which a program gets its configuration."""
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from typing import Any
+
+from ._asyncio import synchronous
+from ._spellings import validate_by_rank
+
+_BEFORE_INDEX = r"(?<=[^.])(?=\[\d+\])"
 
 
 class Values(Mapping[str, Any]):
@@ -24,11 +29,29 @@ class Values(Mapping[str, Any]):
         return f"<Values {', '.join(self)}>"
 
 
-def split_dots(tree: Mapping[str, Any]) -> dict[str, Any]:
-    """Makes `db.pool` a member of `db`. A name that continues below a value keeps its remaining dots."""
+def converter(
+    validate: Callable[[dict[str, Any]], Any] | None, keep_dots: bool
+) -> Callable[[dict[str, Any], Mapping[str, int]], Any]:
+    """Returns the function that turns a node's values, and the ranks of their layers, into a binding's value."""
+    if validate is None:
+        return lambda values, _: Values(values)
+    checked = synchronous(validate)
+    return lambda tree, ranks: validate_by_rank(checked, split_dots(tree, keep_dots), ranks)
+
+
+def flatten(tree: Mapping[str, Any]) -> dict[str, Any]:
+    return {".".join(keys): value for keys, value in _leaves(tree)}
+
+
+def split_dots(tree: Mapping[str, Any], keep_dots: bool = False) -> dict[str, Any]:
+    """Makes `db.pool` a member of `db`. A name that continues below a value keeps its remaining dots.
+
+    With `keep_dots`, only the top-level names are split, which is where a properties file has its dots.
+    """
     root: dict[str, Any] = {}
-    for name, value in sorted(_leaves(tree, ""), key=lambda leaf: leaf[0]):
-        section, parts = root, re.split(r"\.|(?<=[^.])(?=\[\d+\])", name)
+    for keys, value in sorted(_leaves(tree), key=lambda leaf: ".".join(leaf[0])):
+        levels = [*keys[0].split("."), *keys[1:]] if keep_dots else ".".join(keys).split(".")
+        section, parts = root, [part for level in levels for part in re.split(_BEFORE_INDEX, level)]
         while len(parts) > 1 and isinstance(section.setdefault(parts[0], {}), dict):
             section = section[parts.pop(0)]
         section[".".join(parts)] = value
@@ -45,9 +68,9 @@ def _with_lists(section: Any) -> Any:
     return {re.sub(r"^\[(\d+)\]$", r"\1", name): _with_lists(value) for name, value in section.items()}
 
 
-def _leaves(tree: Mapping[str, Any], prefix: str) -> Iterator[tuple[str, Any]]:
+def _leaves(tree: Mapping[str, Any], *section: str) -> Iterator[tuple[tuple[str, ...], Any]]:
     for name, value in tree.items():
         if isinstance(value, dict) and value:
-            yield from _leaves(value, f"{prefix}{name}.")
+            yield from _leaves(value, *section, name)
         else:
-            yield prefix + name, value
+            yield (*section, name), value

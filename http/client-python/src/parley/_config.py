@@ -1,0 +1,84 @@
+"""Changes of the configuration, on which the nodes vote."""
+
+import json
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+from ._errors import ParleyError
+from ._failover import Cluster
+from ._keys import locate, write_headers
+from ._lock import Lock
+
+_NO_VALUE: Any = object()
+_VOTE_TIMEOUT = 5.0
+
+
+@dataclass(frozen=True)
+class ConfigEntry:
+    value: Any = field(repr=False)
+    revision: int
+    """The revision of the entry's last change."""
+
+
+@dataclass(frozen=True)
+class Commit:
+    revision: int
+    pending: tuple[str, ...]
+    """With `wait_for_all`, the nodes that did not confirm in time. The change is committed nevertheless."""
+
+
+class Config:
+    """The entries of the configuration, as `Client.config`."""
+
+    def __init__(self, cluster: Cluster) -> None:
+        self._cluster = cluster
+
+    def get(self, path: str) -> ConfigEntry | None:
+        """Reads the stable value. A secret stays encrypted."""
+        target, headers = locate("/v1/config/", path)
+        try:
+            reply = self._cluster.send("GET", target, headers | {"Parley-Client": ""})
+        except ParleyError as error:
+            if error.type == "no-such-path":
+                return None
+            raise
+        return ConfigEntry(json.loads(reply.body), reply.mod_revision())
+
+    def set_cluster_wide(
+        self,
+        path: str | Mapping[str, Any],
+        value: Any = _NO_VALUE,
+        *,
+        delete: Sequence[str] = (),
+        if_revision: int | None = None,
+        if_unchanged: tuple[str, int] | None = None,
+        lock: Lock | None = None,
+        wait_for_all: bool = False,
+        comment: str = "",
+    ) -> Commit:
+        """Sets a path to a JSON value, or all paths of a mapping. Returns once the change is committed.
+
+        The paths in `delete` are deleted in the same change. `if_revision` is a condition on a single path, and
+        `if_unchanged` is a prefix below which nothing may have changed after a revision.
+        """
+        if isinstance(path, str) == (value is _NO_VALUE):
+            raise TypeError("pass either a path and a value, or a mapping from paths to values")
+        if isinstance(delete, str):
+            raise TypeError("delete must be a list of paths")
+        values = {path: value} if isinstance(path, str) else path
+        changes = [{"path": name, "value": each} for name, each in values.items()]
+        changes += [{"path": name, "delete": True} for name in delete]
+        release: dict[str, object] = {"changes": changes, "comment": comment}
+        if if_unchanged:
+            release["unchanged"] = {"prefixes": [if_unchanged[0]], "since": if_unchanged[1]}
+        body = json.dumps(release, allow_nan=False, ensure_ascii=False, separators=(",", ":")).encode()
+        # The node gives up before the client does, because only the node knows what became of the change.
+        timeout = min(_VOTE_TIMEOUT, self._cluster.timeout / 2)
+        target = f"/v1/config-releases?applied={'all' if wait_for_all else 'none'}&timeout={round(timeout * 1000)}ms"
+        result = self._cluster.send("POST", target, write_headers(if_revision, lock), body, attempt=timeout + 1).json()
+        return Commit(result["revision"], tuple(result.get("pending", ())))
+
+    def delete(self, path: str, **options: Any) -> Commit:
+        """Deletes an entry if it exists. The options are those of `set_cluster_wide`."""
+        return self.set_cluster_wide({}, delete=[path], **options)

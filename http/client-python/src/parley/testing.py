@@ -1,0 +1,54 @@
+"""Lets a program's unit tests run without a node."""
+
+import json
+from collections.abc import Callable, Mapping
+from typing import Any, TypeVar
+
+from ._asyncio import synchronous
+from ._binding import Binding
+from ._errors import ConfigError
+from ._values import converter, flatten
+
+T = TypeVar("T")
+
+
+class FakeBinding(Binding[T]):
+    """A binding of given values, which may be nested or have dotted names. Its options are those of `Client.bind`."""
+
+    rejections: list[str]
+    """The reasons that the program has passed to `reject`."""
+
+    def __init__(
+        self,
+        values: Mapping[str, Any],
+        *,
+        validate: Callable[[dict[str, Any]], T] | None = None,
+        on_change: Callable[[T], object] | None = None,
+        keep_dots: bool = False,
+    ) -> None:
+        self.rejections = []
+        self._convert, self._is_typed = converter(validate, keep_dots), validate is not None
+        self._on_change = synchronous(on_change) if on_change else None
+        self.set(values)
+
+    def set(self, values: Mapping[str, Any]) -> None:
+        """Replaces all values. If the program rejects them, this raises ConfigError, and the previous values stay."""
+        tree = json.loads(json.dumps(dict(values), allow_nan=False))
+        try:
+            value = self._convert(tree if self._is_typed else flatten(tree), {})
+            if self._on_change:
+                self._on_change(value)
+        except Exception as error:
+            raise ConfigError(f"the configuration was rejected: {error}") from error
+        self._value = value
+
+    @property
+    def value(self) -> T:
+        return self._value
+
+    def reject(self, reason: str) -> bool:
+        self.rejections.append(reason)
+        return False
+
+    def close(self) -> None:
+        pass
