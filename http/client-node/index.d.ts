@@ -30,12 +30,29 @@ export interface Abortable {
 /** A client of one cluster. A program needs only one. */
 export class Client {
   constructor(options?: ClientOptions);
+  readonly config: Config;
   readonly keys: Keys;
   /** Reads an application's configuration, and follows its changes until the binding is closed. */
   bind<T = Values>(application: string, options?: BindOptions<T>): Promise<Binding<T>>;
   /** Acquires a lock, and keeps renewing it. Fails with the code `lock-held` if others hold it for the whole wait. */
   lock(name: string, options?: LockOptions): Promise<Lock>;
-  /** Closes the bindings, releases the locks, ends the watches, and aborts all other calls. Never fails. */
+  /**
+   * Calls `run` whenever this instance leads the election `name`. `run` must settle once `term.signal` aborts. After it
+   * has settled, the instance resigns and campaigns again.
+   */
+  singleton(name: string, run: (term: Term) => unknown, options?: TaskOptions): Promise<Task>;
+  /** Runs a job on one instance, at most once in each period. Periods are whole seconds, counted from the Unix epoch. */
+  oncePer(
+    name: string,
+    period: number,
+    job: (start: Date, term: Term) => unknown,
+    options?: TaskOptions,
+  ): Promise<Task>;
+  /** Keeps an address among the instances of a service, and registers it again if it has expired. */
+  register(service: string, address: string, options?: TaskOptions): Promise<Task>;
+  /** Follows a service's addresses. `onChange` gets the first list and each different one, one call at a time. */
+  instances(service: string, onChange?: (addresses: string[]) => unknown, options?: Abortable): Promise<Instances>;
+  /** Closes the tasks and bindings, releases the locks, ends the watches, and aborts all other calls. Never fails. */
   close(): Promise<void>;
 }
 
@@ -79,6 +96,69 @@ export interface Binding<T> {
   reject(reason: string): boolean;
   /** Ends the updates, and tells the cluster that this instance leaves. Never fails. */
   close(): Promise<void>;
+}
+
+/** Makes a binding of given values for a unit test. It runs `schema` and `onChange` as `bind` does, without a node. */
+export function fakeBinding<T = Values>(values: Values, options?: BindOptions<T>): Promise<FakeBinding<T>>;
+
+export interface FakeBinding<T> extends Binding<T> {
+  /** Replaces all values. If the program rejects them, this fails with the code `rejected`, and the previous ones stay. */
+  set(values: Values): Promise<void>;
+  /** The reasons that the program has passed to `reject`. */
+  readonly rejections: readonly string[];
+}
+
+/** The entries of the configuration. The nodes vote on each change. */
+export interface Config {
+  /** Reads the stable value, and the revision of its last change. A secret stays encrypted. */
+  get(path: string, options?: Abortable): Promise<{ value: any; revision: bigint } | undefined>;
+  /** Sets a path to a JSON value, and resolves once the change is committed. */
+  setClusterWide(path: string, value: unknown, options?: ChangeOptions): Promise<Commit>;
+  /** Sets and deletes several paths, all or none. */
+  setClusterWide(values: Values, options?: ChangeOptions & { delete?: readonly string[] }): Promise<Commit>;
+  delete(path: string, options?: ChangeOptions): Promise<Commit>;
+}
+
+/** `ifRevision` needs a change of a single path. */
+export interface ChangeOptions extends WriteOptions {
+  /** Changes nothing if an entry with the prefix has changed after the revision `since`. */
+  ifUnchanged?: { prefix: string; since: bigint | number };
+  /** Waits up to five seconds until all nodes have applied the change. */
+  waitForAll?: boolean;
+  /** The reason for the change, which the history shows. */
+  comment?: string;
+}
+
+export interface Commit {
+  readonly revision: bigint;
+  /** With `waitForAll`, the nodes that did not confirm in time. The change is committed nevertheless. */
+  readonly pending: readonly string[];
+}
+
+export interface TaskOptions {
+  /** How long a leadership or a registration outlives a process that has died: 3 s to 24 h, and 15 s by default. */
+  ttl?: number;
+  /** Aborts the start, or closes the task later. */
+  signal?: AbortSignal;
+}
+
+/** Runs in the background, and retries after every failure, until it or the client is closed. */
+export interface Task {
+  /** Waits for a running callback, which therefore must not await this, and resigns or deregisters. Never fails. */
+  close(): Promise<void>;
+}
+
+/** One period of leadership. It fences a write as a lock does. */
+export interface Term extends Lock {
+  /** The value of the header `Parley-Fence`. */
+  readonly fence: string;
+  /** Aborts when the function must stop, because the term is lost or the task is being closed. */
+  readonly signal: AbortSignal;
+}
+
+export interface Instances extends Task {
+  /** The sorted addresses. During an outage, the last known ones stay. */
+  readonly current: string[];
 }
 
 export interface Entry {
@@ -147,6 +227,10 @@ export class ParleyError extends Error {
   readonly code: string;
   /** The HTTP status, if a node refused the request. */
   readonly status: number | undefined;
+  /** What a denied request needs, such as `write config features/checkout`. */
+  readonly missingPermission: string | undefined;
+  /** What a schema or a node objects to in a change of the configuration. */
+  readonly violations: readonly string[];
   /** Whether a failed write can have happened. */
   readonly outcome: "not-applied" | "unknown";
 }

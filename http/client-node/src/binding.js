@@ -3,9 +3,10 @@ const { Cache } = require("./cache.js");
 const { isStopRequested, subscribe } = require("./ending.js");
 const { ParleyError, aborted, hasCode, messageOf } = require("./errors.js");
 const { parseObject } = require("./json.js");
+const { convert } = require("./schema.js");
 const { Session } = require("./session.js");
 const { checkDuration, checkName } = require("./settings.js");
-const { nest, reasonFor } = require("./values.js");
+const { reasonFor } = require("./values.js");
 
 const CACHE_AFTER = 5000;
 const CHECK_INTERVAL = 2000;
@@ -35,7 +36,7 @@ class Binding {
   #subject;
   #cache;
   #session;
-  /** @type {{config: T, text: string, version?: Version} | undefined} Has no version after a fallback. */
+  /** @type {{config: T, text: string, ranks: Snapshot["ranks"], version?: Version} | undefined} Has no version after a fallback. */
   #applied;
   /** @type {Snapshot | undefined} The last accepted values that were part of no roll-out. */
   #lastStable;
@@ -71,7 +72,7 @@ class Binding {
     this.#options = options;
     this.#subject = `${checkName("an application's name", application)} [${profiles}]`;
     this.#cache = new Cache(options.cacheFile, this.#subject, (message) => cluster.warn(message));
-    this.#session = new Session(cluster, application, profiles);
+    this.#session = new Session(cluster, application, profiles, schema !== undefined);
   }
 
   get current() {
@@ -216,7 +217,7 @@ class Binding {
     }
     try {
       this.#trying = version;
-      await this.#apply(version.text, version);
+      await this.#apply(version, version);
     } catch (thrown) {
       const reason = this.#reasonFor(thrown, version);
       this.#refused = version;
@@ -235,21 +236,23 @@ class Binding {
     return undefined;
   }
 
-  /** @type {(text: string, version?: Version) => Promise<void>} */
-  async #apply(text, version) {
-    if (text === this.#applied?.text && !this.#isDirty) return void (this.#applied = { ...this.#applied, version });
+  /** @type {(snapshot: Snapshot, version?: Version) => Promise<void>} */
+  async #apply({ text, ranks }, version) {
+    if (text === this.#applied?.text && String(ranks) === String(this.#applied.ranks) && !this.#isDirty) {
+      return void (this.#applied = { ...this.#applied, version });
+    }
     const { instance } = this.#session;
     const watchdog = setTimeout(() => {
       instance.delayReason = `the callback has not returned after ${SLOW_CALLBACK / 1000} s`;
       this.#cluster.warn(`cannot update the configuration of ${this.#subject}: ${instance.delayReason}`);
     }, SLOW_CALLBACK).unref();
     try {
-      const config = await validate(nest(parseObject(text) ?? {}), this.#options.schema);
+      const config = await convert({ text, ranks }, this.#options.schema);
       if (this.#closing) throw new Error("the binding is closed");
       this.#isDirty = true;
       await this.#options.onChange?.(config);
       this.#isDirty = false;
-      this.#applied = { config, text, version };
+      this.#applied = { config, text, ranks, version };
     } finally {
       clearTimeout(watchdog);
       instance.delayReason = "";
@@ -260,7 +263,7 @@ class Binding {
   async #fallBack(/** @type {string} */ why) {
     if (!this.#lastStable) return false;
     try {
-      await this.#apply(this.#lastStable.text);
+      await this.#apply(this.#lastStable);
       this.#cluster.warn(`using the cached values of ${this.#subject}: ${why}`);
       return true;
     } catch (thrown) {
@@ -334,15 +337,6 @@ class Binding {
       [version, this.#refused, this.#applied, this.#lastStable].map((known) => known && parseObject(known.text)),
     );
   }
-}
-
-/** @type {<T>(values: api.Values, schema: api.BindOptions<T>["schema"]) => Promise<T>} */
-async function validate(values, schema) {
-  if (!schema) return /** @type {any} */ (values);
-  if (!("~standard" in schema)) return schema(values);
-  const result = await schema["~standard"].validate(values);
-  if (result.issues) throw Object.assign(new Error("the values are invalid"), { issues: result.issues });
-  return result.value;
 }
 
 module.exports = { Binding };

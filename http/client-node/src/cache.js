@@ -1,13 +1,18 @@
 "use strict";
-const { randomUUID } = require("node:crypto");
-const fs = require("node:fs/promises");
-const path = require("node:path");
+const { randomUUID } = require("./builtins.js").crypto;
+const fs = require("./builtins.js").fs.promises;
+const { path } = require("./builtins.js");
 const { messageOf } = require("./errors.js");
 const { parseObject } = require("./json.js");
 
 const FORMAT = 1;
 
-/** @typedef {{text: string, isEmpty: boolean}} Snapshot the node's JSON, and whether the application had no entries */
+/**
+ * @typedef {object} Snapshot
+ * @property {string} text the node's JSON
+ * @property {boolean} isEmpty whether the application had no entries
+ * @property {import("./schema.js").Ranks} [ranks] only if some name has several spellings
+ */
 
 /** The file with the last stable values. Its failures are only warnings, because the program can run without it. */
 class Cache {
@@ -31,9 +36,9 @@ class Cache {
   async load() {
     if (!this.#file) return undefined;
     try {
-      const { format, subject, text, isEmpty } = parseObject(await fs.readFile(this.#file, "utf8")) ?? {};
+      const { format, subject, text, isEmpty, ranks } = parseObject(await fs.readFile(this.#file, "utf8")) ?? {};
       if (format === FORMAT && subject === this.#subject && typeof text === "string" && parseObject(text))
-        return { text, isEmpty };
+        return { text, isEmpty, ranks };
       this.#warn(
         `ignoring the cache ${this.#file}, which is damaged or belongs to other profiles or another application`,
       );
@@ -48,9 +53,8 @@ class Cache {
   store(/** @type {Snapshot | undefined} */ snapshot) {
     const file = this.#file;
     if (!file) return this.#writes;
-    const content =
-      snapshot &&
-      JSON.stringify({ format: FORMAT, subject: this.#subject, text: snapshot.text, isEmpty: snapshot.isEmpty });
+    const { text, isEmpty, ranks } = snapshot ?? {};
+    const content = snapshot && JSON.stringify({ format: FORMAT, subject: this.#subject, text, isEmpty, ranks });
     return (this.#writes = this.#writes
       .then(() => (content ? replace(file, content) : fs.rm(file, { force: true })))
       .catch((error) => this.#warn(`cannot update the cache: ${messageOf(error)}`)));

@@ -1,12 +1,18 @@
 "use strict";
-const { once, setMaxListeners } = require("node:events");
+const { once, setMaxListeners } = require("./builtins.js").events;
 const { Binding } = require("./binding.js");
 const { Cluster } = require("./cluster.js");
+const { Config } = require("./config.js");
+const { InstanceList, registration } = require("./discovery.js");
 const { ParleyError, aborted, hasCode } = require("./errors.js");
+const { fakeBinding } = require("./fake-binding.js");
 const { Keys } = require("./keys.js");
 const { acquire } = require("./lock.js");
+const { oncePer } = require("./once-per.js");
 const { resolveSettings } = require("./settings.js");
 const { childOf } = require("./signals.js");
+const { singleton } = require("./singleton.js");
+const { Task } = require("./task.js");
 
 /** @import * as api from "../index.js" */
 
@@ -14,12 +20,15 @@ const { childOf } = require("./signals.js");
 class Client {
   #cluster;
   #closing = new AbortController();
-  /** @type {Set<Promise<unknown>>} One for each binding and lock, which settles when the cluster knows of its end. */
+  /** @type {Set<Promise<unknown>>} One for each binding, lock and task, which settles when the cluster knows of its end. */
   #lifetimes = new Set();
+  /** @type {Set<Task>} */
+  #tasks = new Set();
 
   /** @param {api.ClientOptions} [options] */
   constructor(options = {}) {
     this.#cluster = new Cluster(resolveSettings(options, process.env), options.logger ?? console);
+    this.config = new Config(this.#cluster);
     this.keys = new Keys(this.#cluster);
     setMaxListeners(0, this.#closing.signal);
   }
@@ -43,6 +52,42 @@ class Client {
     return acquisition;
   }
 
+  /** @type {api.Client["singleton"]} */
+  async singleton(name, run, { ttl, signal } = {}) {
+    return this.#start(singleton(this.#cluster, name, run, ttl), signal);
+  }
+
+  /** @type {api.Client["oncePer"]} */
+  async oncePer(name, period, job, { ttl, signal } = {}) {
+    return this.#start(oncePer(this.#cluster, name, period, job, ttl), signal);
+  }
+
+  /** @type {api.Client["register"]} */
+  async register(service, address, { ttl, signal } = {}) {
+    return this.#start(registration(this.#cluster, service, address, ttl), signal);
+  }
+
+  /** @type {api.Client["instances"]} */
+  async instances(service, onChange = () => {}, { signal } = {}) {
+    const list = new InstanceList(this.#cluster, service, onChange);
+    await list.deliverFirst(signal);
+    return {
+      ...(await this.#start(list, signal)),
+      get current() {
+        return [...list.addresses];
+      },
+    };
+  }
+
+  /** @type {(work: import("./task.js").Work, signal?: AbortSignal) => Promise<api.Task>} */
+  async #start(work, signal) {
+    const task = new Task(this.#cluster, work, this.#closing.signal, signal);
+    this.#tasks.add(task);
+    this.#track(task.ended.then(() => this.#tasks.delete(task)));
+    await task.started();
+    return { close: () => task.close() };
+  }
+
   /** @param {api.Lock} lock */
   async #releaseAtClose(lock) {
     const { signal } = childOf(this.#closing.signal, lock.signal);
@@ -58,10 +103,12 @@ class Client {
   }
 
   async close() {
+    // A singleton may need its locks and bindings while it stops.
+    if (this.#tasks.size > 0) await Promise.all([...this.#tasks].map((task) => task.close()));
     this.#closing.abort(new Error("the client is closed"));
     await Promise.all(this.#lifetimes);
     this.#cluster.close();
   }
 }
 
-module.exports = { Client, ParleyError };
+module.exports = { Client, ParleyError, fakeBinding };

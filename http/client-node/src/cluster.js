@@ -1,5 +1,5 @@
 "use strict";
-const { setMaxListeners } = require("node:events");
+const { setMaxListeners } = require("./builtins.js").events;
 const { ParleyError, aborted, messageOf } = require("./errors.js");
 const { parseObject } = require("./json.js");
 const { readCredentials } = require("./settings.js");
@@ -19,6 +19,7 @@ const FINAL_REFUSALS = [404, 409, 412, 428];
  * @property {number} [hold] how long a node may hold the request on purpose
  * @property {number} [quiet] how long a node may be quiet before it is under suspicion; by default, `hold`
  * @property {Record<string, string>} [retryHeaders] for later attempts, if the first says something that does not stay true
+ * @property {number} [accepts] a status other than 2xx that counts as a response; by default, 304
  * @property {AbortSignal} [signal]
  * @typedef {import("./transport.js").Message & Limits} Request
  * @typedef {import("./settings.js").Credentials} Credentials
@@ -30,6 +31,8 @@ class Cluster {
   #closing = new AbortController();
   #current = 0;
   #logger;
+  /** @type {Credentials | undefined} For a process that is exiting, and so cannot wait for its files. */
+  lastCredentials;
 
   /**
    * @param {import("./settings.js").Settings} settings
@@ -42,6 +45,11 @@ class Cluster {
     // A silent node is noticed only after a poll's time is up, so polls are shorter if another node could take over.
     this.longPoll = settings.endpoints.length > 1 ? 10_000 : 30_000;
     setMaxListeners(0, this.closed);
+  }
+
+  /** All nodes, beginning with the one that served last. */
+  get preferredEndpoints() {
+    return [...this.settings.endpoints.slice(this.#current), ...this.settings.endpoints.slice(0, this.#current)];
   }
 
   /** A failing logger must not stop a background task. */
@@ -77,15 +85,19 @@ class Cluster {
         const credentials = await readCredentials(this.settings).catch((error) => {
           throw new ParleyError("bad-credentials", messageOf(error), { inDoubt });
         });
+        this.lastCredentials = credentials;
         const index = this.#current;
         const message = { ...request, path, headers: (attempts > 1 && request.retryHeaders) || request.headers };
         const result = await this.#attempt(index, message, credentials, hold + attempt, call.signal);
         if (result instanceof Reply) {
           const { status } = result;
-          if (status < 300 || status === 304) return result;
-          const { code, summary } = describe(result);
+          if (status < 300 || status === (request.accepts ?? 304)) return result;
+          const { code, summary, ...details } = describe(result);
+          // The proposal was aborted for good, and a retry would only get this response again.
+          if (code === "too-few-votes") throw new ParleyError(code, summary, { status });
           if (status < 500 && status !== 408 && status !== 429) {
-            throw new ParleyError(code, summary, { status, inDoubt: inDoubt && !FINAL_REFUSALS.includes(status) });
+            inDoubt &&= !FINAL_REFUSALS.includes(status);
+            throw new ParleyError(code, summary, { status, inDoubt, ...details });
           }
           inDoubt ||= result.isWrite && status >= 500 && status !== 503 && status !== 507;
           failures.set(index, { problem: `responded with ${summary}`, isTls: false });
@@ -163,11 +175,12 @@ const backoff = (failures) => Math.min(50 * 2 ** failures, 1000);
 
 /** @param {Reply} reply an error */
 function describe({ status, body }) {
-  const { type, title, detail = "" } = parseObject(body.toString()) ?? {};
+  const { type, title, detail = "", missing, errors } = parseObject(body.toString()) ?? {};
   const code = typeof type === "string" && type.match(/^urn:parley:problem:(.+)/)?.[1];
-  return code
-    ? { code, summary: `${status} ${title}: ${detail}` }
-    : { code: "bad-response", summary: `${status}, which does not come from a Parley node` };
+  if (!code) return { code: "bad-response", summary: `${status}, which does not come from a Parley node` };
+  const violations = Array.isArray(errors) ? errors.map(({ field, rule }) => `${field}: ${rule}`) : [];
+  const further = violations.slice(0, 5).filter((violation) => !detail.includes(violation));
+  return { code, summary: [`${status} ${title}: ${detail}`, ...further].join(" "), missing, violations };
 }
 
 module.exports = { Cluster };

@@ -1,5 +1,5 @@
 "use strict";
-const { isMainThread } = require("node:worker_threads");
+const { isMainThread } = require("./builtins.js").workerThreads;
 
 /**
  * Finds out how the process ends, without changing its exit code or what it prints.

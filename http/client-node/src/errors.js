@@ -4,14 +4,16 @@ class ParleyError extends Error {
   /**
    * @param {string} code
    * @param {string} message
-   * @param {{status?: number, inDoubt?: boolean, cause?: unknown}} [details]
+   * @param {{status?: number, inDoubt?: boolean, cause?: unknown, missing?: string, violations?: string[]}} [details]
    */
-  constructor(code, message, { status, inDoubt = false, cause } = {}) {
+  constructor(code, message, { status, inDoubt = false, cause, missing, violations = [] } = {}) {
     super(inDoubt ? `${message} (the write may have been applied)` : message, cause === undefined ? {} : { cause });
     // Programs recognise an aborted call by this name, as they do with Node.js's own modules.
     this.name = code === "aborted" ? "AbortError" : "ParleyError";
     this.code = code;
     this.status = status;
+    this.missingPermission = missing;
+    this.violations = violations;
     /** @type {"unknown" | "not-applied"} */
     this.outcome = inDoubt ? "unknown" : "not-applied";
   }

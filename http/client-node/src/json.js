@@ -1,5 +1,5 @@
 "use strict";
-const { randomUUID } = require("node:crypto");
+const { randomUUID } = require("./builtins.js").crypto;
 
 const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 
@@ -29,7 +29,20 @@ function parseExactly(/** @type {string} */ text) {
   );
 }
 
+/** Like JSON.stringify, but writes a bigint exactly, and refuses values that it would silently replace or drop. */
+function stringify(/** @type {object} */ root) {
+  const mark = randomUUID();
+  const text = JSON.stringify(root, (_, value) => {
+    const isOpaque = value instanceof Map || value instanceof Set || value instanceof Promise;
+    if (typeof value === "number" ? !Number.isFinite(value) : isOpaque || typeof value === "function") {
+      throw new TypeError(`JSON cannot express ${typeof value === "number" ? value : `a ${value.constructor.name}`}`);
+    }
+    return typeof value === "bigint" ? mark + value : value;
+  });
+  return text.replace(new RegExp(`"${mark}(-?\\d+)"`, "g"), "$1");
+}
+
 /** @type {(value: unknown) => value is Record<string, any>} */
 const isSection = (value) => typeof value === "object" && value !== null && !Array.isArray(value);
 
-module.exports = { isSection, parseObject };
+module.exports = { isSection, parseObject, stringify };

@@ -1,19 +1,23 @@
 "use strict";
-const { randomUUID } = require("node:crypto");
+const { randomUUID } = require("./builtins.js").crypto;
 const { aborted, hasCode, messageOf } = require("./errors.js");
 const { childOf, sleep } = require("./signals.js");
 
 /** A node that has lost its majority still serves a watch, so it is probed before the poll's time is up. */
 const WATCH_QUIET = 4000;
 const POLL_SPACING = 500;
+const TEXT = "text/plain; charset=utf-8";
 
-/** @import * as api from "../index.js" */
+/**
+ * @import * as api from "../index.js"
+ * @import { Cluster } from "./cluster.js"
+ */
 
 /** @implements {api.Keys} */
 class Keys {
   #cluster;
 
-  /** @param {import("./cluster.js").Cluster} cluster */
+  /** @param {Cluster} cluster */
   constructor(cluster) {
     this.#cluster = cluster;
   }
@@ -34,7 +38,7 @@ class Keys {
     if (typeof value !== "string" && !(value instanceof Uint8Array)) {
       throw new TypeError("a value must be a string or a Uint8Array");
     }
-    const type = typeof value === "string" ? "text/plain; charset=utf-8" : "application/octet-stream";
+    const type = typeof value === "string" ? TEXT : "application/octet-stream";
     // The copy keeps all attempts identical, even if the caller reuses its buffer.
     const reply = await this.#write("PUT", key, options, { "Content-Type": type }, Buffer.from(value));
     return reply.integer("parley-revision");
@@ -52,61 +56,46 @@ class Keys {
    * @param {Record<string, string>} headers
    * @param {Buffer} [body]
    */
-  #write(method, key, { ifRevision, lock, signal }, headers, body) {
+  #write(method, key, options, headers, body) {
     const target = locate(key);
-    Object.assign(headers, target.headers, { "Idempotency-Key": randomUUID() });
-    if (lock) headers["Parley-Fence"] = `${lock.name}:${lock.token}`;
-    if (ifRevision !== undefined) {
-      const revision = checkRevision("ifRevision", ifRevision);
-      Object.assign(headers, revision === 0n ? { "If-None-Match": "*" } : { "If-Match": `"${revision}"` });
-    }
-    return this.#cluster.send({ method, path: target.path, headers, body, signal });
+    Object.assign(headers, target.headers, writeHeaders(options));
+    return this.#cluster.send({ method, path: target.path, headers, body, signal: options.signal });
   }
 
   /** @type {api.Keys["list"]} */
   async *list(prefix, { signal } = {}) {
-    const path = `/v1/kv?prefix=${encode("a prefix", prefix)}&limit=1000`;
-    for (let after = ""; ;) {
-      const page = (await this.#cluster.send({ method: "GET", path: path + after, signal })).json("items");
-      yield* page.items.map(decodeEntry);
-      if (!page.more) return;
-      after = `&after=${encodeURIComponent(page.next)}`;
-    }
+    for await (const page of readPages(this.#cluster, prefix, signal)) yield* page.items.map(decodeEntry);
   }
 
   /** @type {api.Keys["watch"]} */
   async watch(prefix, { from, signal } = {}) {
-    const path = `/v1/watch?prefix=${encode("a prefix", prefix)}`;
     const start = from === undefined ? "" : `&from=${checkRevision("from", from)}`;
-    const first = await this.#poll(path + start, 0, signal);
+    const first = await poll(this.#cluster, watchPath(prefix) + start, 0, signal);
     const closing = new AbortController();
-    const changes = this.#follow(path, BigInt(from ?? 0), first, closing.signal, signal);
+    const changes = this.#follow(prefix, BigInt(from ?? 0), first, closing.signal, signal);
     return { [Symbol.asyncIterator]: () => changes, close: () => closing.abort() };
   }
 
   /**
    * Polls only when the loop asks for more, so a slow reader needs no buffer.
    *
-   * @param {string} path
+   * @param {string} prefix
    * @param {bigint} from
-   * @param {Record<string, any>} page
+   * @param {Record<string, any>} first
    * @param {AbortSignal} closed
    * @param {AbortSignal} [signal]
    * @returns {AsyncGenerator<api.KeyChange>}
    */
-  async *#follow(path, from, page, closed, signal) {
+  async *#follow(prefix, from, first, closed, signal) {
     const stop = childOf(closed, this.#cluster.closed, signal);
     try {
-      while (!stop.signal.aborted) {
+      for await (const page of followPages(this.#cluster, prefix, from, first, stop.signal)) {
         for (const event of page.events) {
           if (stop.signal.aborted) break;
           yield event.type === "put"
             ? { type: "put", ...decodeEntry(event) }
             : { type: "delete", key: event.key, revision: BigInt(page.revision) };
         }
-        // A node that lags behind the previous one must not move the watch back.
-        if (BigInt(page.next) > from) from = BigInt(page.next);
-        page = await this.#pollThroughOutages(`${path}&from=${from}`, stop.signal);
       }
     } catch (error) {
       if (!hasCode(error, "aborted")) throw error;
@@ -115,40 +104,81 @@ class Keys {
     }
     if (signal?.aborted) throw aborted(signal);
   }
+}
 
-  /** @type {(path: string, signal: AbortSignal) => Promise<Record<string, any>>} */
-  async #pollThroughOutages(path, signal) {
-    for (let hasWarned = false; ;) {
-      const began = performance.now();
-      try {
-        const page = await this.#poll(path, this.#cluster.longPoll, signal);
-        // This prevents a busy loop behind a proxy that answers a long poll at once.
-        if (page.events.length === 0) await sleep(began + POLL_SPACING - performance.now(), signal);
-        return page;
-      } catch (error) {
-        // The access file may be in the middle of being replaced.
-        if (!hasCode(error, "unavailable", "bad-credentials")) throw error;
-        if (!hasWarned) this.#cluster.warn(`a watch is waiting to resume: ${messageOf(error)}`);
-        hasWarned = true;
-        await sleep(POLL_SPACING, signal);
-      }
-    }
-  }
-
-  /** @type {(path: string, hold: number, signal?: AbortSignal) => Promise<Record<string, any>>} */
-  async #poll(path, hold, signal) {
-    const request = { method: "GET", path: `${path}&wait=${hold}ms`, headers: { Accept: "application/json" } };
-    return (await this.#cluster.send({ ...request, hold, quiet: Math.min(hold, WATCH_QUIET), signal })).json(
-      "events",
-      "next",
-    );
+/** @type {(cluster: Cluster, prefix: string, signal?: AbortSignal) => AsyncGenerator<Record<string, any>>} */
+async function* readPages(cluster, prefix, signal) {
+  const path = `/v1/kv?prefix=${encode("a prefix", prefix)}&limit=1000`;
+  for (let after = ""; ;) {
+    const page = (await cluster.send({ method: "GET", path: path + after, signal })).json("items");
+    yield page;
+    if (!page.more) return;
+    after = `&after=${encodeURIComponent(page.next)}`;
   }
 }
 
-/** @type {(key: string) => {path: string, headers: Record<string, string>}} */
-function locate(key) {
+/** @param {string} prefix */
+const watchPath = (prefix) => `/v1/watch?prefix=${encode("a prefix", prefix)}`;
+
+/**
+ * Yields the given page of a watch and all later ones. A page has the events of one revision.
+ *
+ * @param {Cluster} cluster
+ * @param {string} prefix
+ * @param {bigint} from
+ * @param {Record<string, any>} page
+ * @param {AbortSignal} signal
+ */
+async function* followPages(cluster, prefix, from, page, signal) {
+  while (!signal.aborted) {
+    yield page;
+    // A node that lags behind the previous one must not move the watch back.
+    if (BigInt(page.next) > from) from = BigInt(page.next);
+    page = await pollThroughOutages(cluster, `${watchPath(prefix)}&from=${from}`, signal);
+  }
+}
+
+/** @type {(cluster: Cluster, path: string, signal: AbortSignal) => Promise<Record<string, any>>} */
+async function pollThroughOutages(cluster, path, signal) {
+  for (let hasWarned = false; ;) {
+    const began = performance.now();
+    try {
+      const page = await poll(cluster, path, cluster.longPoll, signal);
+      // This prevents a busy loop behind a proxy that answers a long poll at once.
+      if (page.events.length === 0) await sleep(began + POLL_SPACING - performance.now(), signal);
+      return page;
+    } catch (error) {
+      // The access file may be in the middle of being replaced.
+      if (!hasCode(error, "unavailable", "bad-credentials")) throw error;
+      if (!hasWarned) cluster.warn(`a watch is waiting to resume: ${messageOf(error)}`);
+      hasWarned = true;
+      await sleep(POLL_SPACING, signal);
+    }
+  }
+}
+
+/** @type {(cluster: Cluster, path: string, hold: number, signal?: AbortSignal) => Promise<Record<string, any>>} */
+async function poll(cluster, path, hold, signal) {
+  const request = { method: "GET", path: `${path}&wait=${hold}ms`, headers: { Accept: "application/json" } };
+  return (await cluster.send({ ...request, hold, quiet: Math.min(hold, WATCH_QUIET), signal })).json("events", "next");
+}
+
+/** @param {api.WriteOptions} options */
+function writeHeaders({ ifRevision, lock }) {
+  /** @type {Record<string, string>} */
+  const headers = { "Idempotency-Key": randomUUID() };
+  if (lock) headers["Parley-Fence"] = "fence" in lock ? String(lock.fence) : `${lock.name}:${lock.token}`;
+  if (ifRevision !== undefined) {
+    const revision = checkRevision("ifRevision", ifRevision);
+    Object.assign(headers, revision === 0n ? { "If-None-Match": "*" } : { "If-Match": `"${revision}"` });
+  }
+  return headers;
+}
+
+/** @type {(key: string, route?: string) => {path: string, headers: Record<string, string>}} */
+function locate(key, route = "/v1/kv/") {
   if (key === "") throw new TypeError("a key must not be empty");
-  const path = `/v1/kv/${encode("a key", key).replaceAll("%2F", "/").replaceAll(".", "%2E")}`;
+  const path = `${route}${encode("a key", key).replaceAll("%2F", "/").replaceAll(".", "%2E")}`;
   // A proxy that merges slashes or resolves dots would turn this key into another. The header lets the node notice.
   return { path, headers: /\/[/.]/.test(`/${key}`) ? { "Parley-Path": path } : {} };
 }
@@ -174,4 +204,4 @@ function decodeEntry(item) {
   return entry(item.key, bytes, BigInt(item.mod_revision));
 }
 
-module.exports = { Keys };
+module.exports = { Keys, TEXT, checkRevision, decodeEntry, followPages, locate, readPages, writeHeaders };

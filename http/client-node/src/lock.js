@@ -1,5 +1,5 @@
 "use strict";
-const { randomUUID } = require("node:crypto");
+const { randomUUID } = require("./builtins.js").crypto;
 const { ParleyError, hasCode, messageOf } = require("./errors.js");
 const { checkDuration, checkName } = require("./settings.js");
 const { sleep } = require("./signals.js");
@@ -8,14 +8,19 @@ const LEASE_ENDED = ["no-such-lease", "lease-not-found", "fenced"];
 const ROUND_SECONDS_MAX = 10;
 const WAIT_MAX = 300_000;
 const RETRY_DELAY = 200;
-const RELEASE_TIMEOUT = 3000;
+const RELEASE_LIMITS = { timeout: 5000, attempt: 2500 };
+const LOCK = { route: "/v1/locks/", fencePrefix: "", ownerFields: ["owner"] };
+/** An election follows the same protocol under other names. */
+const ELECTION = { route: "/v1/elections/", fencePrefix: "election/", ownerFields: ["candidate", "value"] };
+
+const checkTtl = (ttl = 15_000) => checkDuration("ttl", ttl, 3000, 86_400_000);
 
 /**
  * @import * as api from "../index.js"
  * @import { Cluster } from "./cluster.js"
  */
 
-/** The lease that holds first a place in the lock's queue, and then the lock. */
+/** The lease of a registration, or the one that holds first a place in a lock's queue and then the lock. */
 class Lease {
   #cluster;
 
@@ -52,9 +57,9 @@ class Lease {
 
   async revoke() {
     const path = `/v1/leases/${encodeURIComponent(this.id)}`;
-    await this.#cluster.send({ method: "DELETE", path, timeout: RELEASE_TIMEOUT }).catch((error) => {
+    await this.#cluster.send({ method: "DELETE", path, ...RELEASE_LIMITS }).catch((error) => {
       if (!hasCode(error, "aborted", ...LEASE_ENDED))
-        this.#cluster.warn(`leaving a lock to expire: ${messageOf(error)}`);
+        this.#cluster.warn(`leaving a lease to expire: ${messageOf(error)}`);
     });
   }
 }
@@ -62,12 +67,13 @@ class Lease {
 /**
  * Waits in short rounds, which any node can serve, so that the place in the queue survives a failover.
  *
- * @type {(cluster: Cluster, name: string, options: api.LockOptions, signal: AbortSignal) => Promise<Lock>}
+ * @type {(cluster: Cluster, name: string, options: api.LockOptions, signal: AbortSignal, kind?: typeof LOCK) => Promise<Lock>}
  */
-async function acquire(cluster, name, { wait = 0, ttl = 15_000 }, signal) {
-  const path = `/v1/locks/${checkName("a lock's name", name)}`;
+async function acquire(cluster, name, { wait = 0, ttl }, signal, kind = LOCK) {
+  const path = kind.route + checkName("a lock's name", name);
+  const owner = Object.fromEntries(kind.ownerFields.map((field) => [field, cluster.settings.name]));
   const deadline = performance.now() + checkDuration("wait", wait, 0, Infinity);
-  ttl = checkDuration("ttl", ttl, 3000, 86_400_000);
+  ttl = checkTtl(ttl);
   const round = Math.max(1, Math.min(Math.floor(ttl / 4000), ROUND_SECONDS_MAX));
   const headers = { Prefer: `respond-async, wait=${round}` };
   /** @type {Lease | undefined} */
@@ -76,7 +82,7 @@ async function acquire(cluster, name, { wait = 0, ttl = 15_000 }, signal) {
     try {
       lease ??= await Lease.grant(cluster, ttl, signal);
       const left = Math.ceil(Math.min(Math.max(deadline - performance.now(), 0), WAIT_MAX));
-      const body = JSON.stringify({ owner: cluster.settings.name, lease: lease.id, wait: `${left}ms` });
+      const body = JSON.stringify({ ...owner, lease: lease.id, wait: `${left}ms` });
       const reply = await cluster.send({
         method: "POST",
         path,
@@ -87,8 +93,9 @@ async function acquire(cluster, name, { wait = 0, ttl = 15_000 }, signal) {
       });
       if (reply.status !== 202) {
         const token = BigInt(reply.json("token").token);
+        const fence = `${kind.fencePrefix}${name}:${token}`;
         // The grant may have been made long before its response arrived.
-        return new Lock(name, token, lease, await lease.renew(signal, `${name}:${token}`));
+        return new Lock(name, token, fence, lease, await lease.renew(signal, fence));
       }
       if (left === 0) throw new ParleyError("lock-held", `the lock ${name} is held by another client`);
       await lease.renew(signal);
@@ -117,12 +124,14 @@ class Lock {
   /**
    * @param {string} name
    * @param {bigint} token
+   * @param {string} fence
    * @param {Lease} lease
    * @param {number} renewedAt
    */
-  constructor(name, token, lease, renewedAt) {
+  constructor(name, token, fence, lease, renewedAt) {
     this.name = name;
     this.token = token;
+    this.fence = fence;
     this.signal = this.#ending.signal;
     this.#lease = lease;
     void this.#keep(renewedAt);
@@ -147,7 +156,7 @@ class Lock {
       this.#expiry = setTimeout(() => this.#lose("could not be renewed in time"), this.#safeUntil - performance.now());
       await sleep(renewedAt + ttl / 4 - performance.now(), this.signal);
       try {
-        renewedAt = await this.#lease.renew(this.signal, `${this.name}:${this.token}`);
+        renewedAt = await this.#lease.renew(this.signal, this.fence);
       } catch (error) {
         if (hasCode(error, ...LEASE_ENDED)) this.#lose("was released by somebody else, or has expired");
         await sleep(RETRY_DELAY, this.signal);
@@ -168,4 +177,4 @@ class Lock {
   }
 }
 
-module.exports = { acquire };
+module.exports = { ELECTION, LEASE_ENDED, Lease, acquire, checkTtl };

@@ -1,9 +1,10 @@
 "use strict";
-const { randomUUID } = require("node:crypto");
-const { readFileSync } = require("node:fs");
+const { randomUUID } = require("./builtins.js").crypto;
+const { readFileSync } = require("./builtins.js").fs;
 const { ParleyError, messageOf } = require("./errors.js");
 const { sendAtExit } = require("./farewell.js");
 const { Instance } = require("./instance.js");
+const { hasRivalSpellings, rankNames } = require("./schema.js");
 const { Monitor } = require("./signals.js");
 
 /** How long a poll waits for a health check before it says `trying`. The node waits longer than this. */
@@ -34,17 +35,22 @@ class Session {
   #anonymousUntil = 0;
   #cluster;
   #application;
+  #profiles;
+  #isTyped;
   #path;
 
   /**
    * @param {import("./cluster.js").Cluster} cluster
    * @param {string} application
    * @param {readonly string[]} profiles
+   * @param {boolean} isTyped
    */
-  constructor(cluster, application, profiles) {
+  constructor(cluster, application, profiles, isTyped) {
     this.#cluster = cluster;
     this.#application = application;
-    this.#path = `/v1/config-apps/${application}?as=tree&secrets=open${profiles.length ? `&profiles=${profiles}` : ""}`;
+    this.#profiles = profiles;
+    this.#isTyped = isTyped;
+    this.#path = this.#query("as=tree&secrets=open");
     this.reportTimeout = Math.min(REPORT_TIMEOUT, cluster.settings.timeout);
   }
 
@@ -122,11 +128,33 @@ class Session {
       this.instance.unchanged(poll, etag);
       return false;
     }
-    reply.json();
+    const tree = reply.json();
+    const ranks = this.#isTyped && hasRivalSpellings(tree) ? await this.#readRanks(reply, etag, signal) : undefined;
     const isEmpty = this.#warnOfMissing(reply.headers["parley-missing"] ?? "").includes("application");
-    const version = { text: reply.body.toString(), isEmpty, etag, isStable: stable !== "false" };
+    const version = { text: reply.body.toString(), isEmpty, ranks, etag, isStable: stable !== "false" };
     if (this.instance.received(poll, version)) this.offer = version;
     return true;
+  }
+
+  /** @param {string} parameters */
+  #query(parameters) {
+    const profiles = this.#profiles.length > 0 ? `&profiles=${this.#profiles}` : "";
+    return `/v1/config-apps/${this.#application}?${parameters}${profiles}`;
+  }
+
+  /**
+   * Asks for the layers of exactly the values that a poll has delivered.
+   *
+   * @param {import("./transport.js").Reply} polled
+   * @param {string} etag
+   * @param {AbortSignal} signal
+   */
+  async #readRanks(polled, etag, signal) {
+    const path = this.#query(`as=explain&revision=${polled.integer("parley-revision")}`);
+    const isNamed = "parley-stable" in polled.headers;
+    const headers = isNamed ? { "Parley-Client": this.#cluster.settings.identity, "Parley-Snapshot": etag } : undefined;
+    const reply = await this.#cluster.send({ method: "GET", path, headers, signal });
+    return rankNames(reply.json("values").values, this.#application, this.#profiles);
   }
 
   /** @type {(poll: Poll, hold: number, isAnonymous: boolean) => Record<string, string>} */
@@ -167,7 +195,7 @@ class Session {
     const poll = this.instance.last();
     if (!poll) return;
     const headers = this.#headers(poll, 0, false);
-    sendAtExit(this.#cluster.settings, { method: "GET", path: this.#path, headers }, timeout);
+    sendAtExit(this.#cluster, { method: "GET", path: this.#path, headers }, timeout);
   }
 
   /** Delivers the last reports. */
@@ -187,10 +215,12 @@ class Session {
 
 /** A name that all workers of one primary process share, as in pm2's cluster mode. Empty in any other process. */
 function parentId() {
-  if (!(/** @type {{isWorker?: boolean}} */ (require("node:cluster")).isWorker)) return "";
+  if (!(/** @type {{isWorker?: boolean}} */ (require("./builtins.js").cluster).isWorker)) return "";
   try {
     // A restarted container has the same process ids, but other start times.
-    const fields = readFileSync(`/proc/${process.ppid}/stat`, "utf8").replace(/^.*\) /s, "").split(" ");
+    const fields = readFileSync(`/proc/${process.ppid}/stat`, "utf8")
+      .replace(/^.*\) /s, "")
+      .split(" ");
     return `${process.ppid}-${fields[19]}`;
   } catch {
     return String(process.ppid);

@@ -1,12 +1,13 @@
 "use strict";
-const { readFile } = require("node:fs/promises");
-const { hostname } = require("node:os");
+const { fs, os } = require("./builtins.js");
 const { ParleyError } = require("./errors.js");
 
 const NAME = /^[A-Za-z0-9][\w.-]{0,127}$/;
 const LABEL = /^([A-Za-z0-9][A-Za-z0-9.-]{0,252}\/)?[A-Za-z0-9][\w.-]{0,127}=[A-Za-z0-9][\w.-]{0,127}$/;
 const NAME_RULE = "1 to 128 letters, digits, dots, dashes or underscores, starting with a letter or digit";
 const TOKEN_LINE = /^(?:Authorization: Bearer ([!-~]+)|(e[wy][\w-]*\.[\w-]*\.[\w-]*))$/;
+/** OpenSSL's trust settings in DER: a list of trusted purposes, of which serverAuth is the only one. */
+const TRUSTED_FOR_SERVERS = Buffer.from("300c300a06082b06010505070301", "hex");
 
 /** @typedef {ReturnType<typeof resolveSettings>} Settings */
 
@@ -20,7 +21,7 @@ function resolveSettings(options, env) {
   const [envName, ...envLabels] = (env.PARLEY_CLIENT ?? "").split(",").map((part) => part.trim());
   const name = checkName(
     "the instance's name",
-    options.name ?? (envName || (NAME.test(hostname()) ? hostname() : "client")),
+    options.name ?? (envName || (NAME.test(os.hostname()) ? os.hostname() : "client")),
   );
   const given = [...envLabels, ...Object.entries(options.labels ?? {}).map((label) => label.join("="))];
   const labels = [...new Map(given.map((label) => [label.split("=")[0], label])).values()];
@@ -58,6 +59,11 @@ function checkName(what, name) {
   throw new TypeError(`${what} must be ${NAME_RULE}, but is "${name}"`);
 }
 
+/** @type {(what: string, value: unknown) => void} */
+function checkFunction(what, value) {
+  if (typeof value !== "function") throw new TypeError(`${what} must be a function`);
+}
+
 /** @type {(what: string, duration: number, min: number, max: number) => number} */
 function checkDuration(what, duration, min, max) {
   if (typeof duration === "number" && duration >= min && duration <= max) return Math.ceil(duration);
@@ -85,17 +91,30 @@ async function readCredentials(settings) {
   const cert = await read("PARLEY_CERTIFICATE_FILE", settings.certificateFile);
   const key = (await read("PARLEY_CERTIFICATE_KEY_FILE", settings.certificateKeyFile)) ?? cert;
   const password = await read("PARLEY_CERTIFICATE_PASSWORD_FILE", settings.certificatePasswordFile);
-  return { token: line?.[1] ?? line?.[2], tls: { ca, cert, key, passphrase: password?.split(/\r?\n/)[0] } };
+  const tls = { ca: ca && asTrustAnchors(ca), cert, key, passphrase: password?.split(/\r?\n/)[0] };
+  return { token: line?.[1] ?? line?.[2], tls };
 }
+
+/**
+ * OpenSSL trusts an intermediate authority without its root only if the certificate is marked as trusted. The option
+ * allowPartialTrustChain has the same effect, but Node.js 18 lacks it.
+ *
+ * @param {string} pem
+ */
+const asTrustAnchors = (pem) =>
+  pem.replace(/BEGIN CERTIFICATE-----([^-]+)-----END/g, (_, base64) => {
+    const marked = Buffer.concat([Buffer.from(base64, "base64"), TRUSTED_FOR_SERVERS]).toString("base64");
+    return `BEGIN TRUSTED CERTIFICATE-----\n${marked.replace(/.{1,64}/g, "$&\n")}-----END TRUSTED`;
+  });
 
 /** @type {(variable: string, file: string | undefined) => Promise<string | undefined>} */
 async function read(variable, file) {
   if (!file) return undefined;
-  return readFile(file, "utf8").catch((error) => {
+  return fs.promises.readFile(file, "utf8").catch((error) => {
     // A token in place of a file's name is an easy mistake to make.
     const shown = /Bearer |^parley_|^e[wy][\w-]*\.[\w-]*\./.test(file) ? "(it looks like a token)" : file;
     throw new ParleyError("bad-credentials", `cannot read ${variable} ${shown}: ${error.code}`);
   });
 }
 
-module.exports = { checkDuration, checkName, readCredentials, resolveSettings };
+module.exports = { checkDuration, checkFunction, checkName, readCredentials, resolveSettings };

@@ -1,5 +1,5 @@
 "use strict";
-const timers = require("node:timers/promises");
+const { timers } = require("./builtins.js");
 
 /**
  * A controller that also aborts with any of the parents. Aborting it removes its listeners from them, so the caller

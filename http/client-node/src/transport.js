@@ -1,6 +1,5 @@
 "use strict";
-const http = require("node:http");
-const https = require("node:https");
+const { http, https } = require("./builtins.js");
 const { ParleyError } = require("./errors.js");
 const { parseObject } = require("./json.js");
 
@@ -11,7 +10,7 @@ const AGENT_OPTIONS = { keepAlive: true, maxFreeSockets: 16, autoSelectFamily: t
 /** A node's complete response. */
 class Reply {
   /**
-   * @param {http.IncomingMessage} head
+   * @param {import("node:http").IncomingMessage} head
    * @param {Buffer} body
    * @param {number} sentAt by `performance.now()`
    * @param {boolean} isWrite
@@ -62,13 +61,14 @@ class Transport {
    * @param {AbortSignal} signal
    * @returns {Promise<Reply | NoReply>}
    */
-  exchange(node, { method, path, headers, body }, { token, tls }, timeout, signal) {
+  exchange(node, message, credentials, timeout, signal) {
+    const { method, body } = message;
     return new Promise((resolve) => {
       const isSecure = node.protocol === "https:";
       const sentAt = performance.now();
       let isConnected = false;
       let wasSent = false;
-      /** @type {http.ClientRequest | undefined} */
+      /** @type {import("node:http").ClientRequest | undefined} */
       let request;
       const finish = (/** @type {Reply | NoReply} */ result) => {
         clearTimeout(timer);
@@ -86,15 +86,8 @@ class Transport {
       signal.addEventListener("abort", giveUp);
       if (signal.aborted) return giveUp();
       try {
-        request = (isSecure ? https : http).request({
-          // Given a URL, https.request of Node.js 18 ignores the option `path`.
-          hostname: node.hostname.replace(/^\[|\]$/g, ""),
-          port: node.port,
-          method,
-          path: node.pathname.replace(/\/+$/, "") + path,
-          headers: { ...headers, ...(token && { Authorization: `Bearer ${token}` }) },
-          ...(isSecure ? { agent: this.#https, ...tls } : { agent: this.#http }),
-        });
+        const agent = isSecure ? this.#https : this.#http;
+        request = (isSecure ? https : http).request({ ...requestOptions(node, message, credentials), agent });
       } catch (error) {
         return fail(/** @type {Error} */ (error));
       }
@@ -125,4 +118,21 @@ class Transport {
   }
 }
 
-module.exports = { Reply, Transport };
+/**
+ * Spells out the URL, because https.request of Node.js 18 would otherwise ignore the option `path`.
+ *
+ * @param {URL} node
+ * @param {Message} message
+ * @param {import("./settings.js").Credentials} credentials
+ */
+const requestOptions = (node, { method, path, headers }, { token, tls }) => ({
+  protocol: node.protocol,
+  hostname: node.hostname.replace(/^\[|\]$/g, ""),
+  port: node.port,
+  method,
+  path: node.pathname.replace(/\/+$/, "") + path,
+  headers: { ...headers, ...(token && { Authorization: `Bearer ${token}` }) },
+  ...(node.protocol === "https:" && tls),
+});
+
+module.exports = { Reply, Transport, requestOptions };

@@ -51,3 +51,15 @@ it("does not lose a signal that arrives as a roll-out ends", async () => {
     subscribe(reporter, undefined);`;
   assert.deepEqual(await once(spawn(process.execPath, ["-e", source], { stdio: "ignore" }), "exit"), [null, "SIGTERM"]);
 });
+
+for (const [name, reply] of Object.entries({ "is silent": undefined, "cannot serve": { status: 503 } })) {
+  it(`reports an exit to the next node if its own ${name}`, async (t) => {
+    const values = { headers: { etag: '"1"', "parley-stable": false }, body: { size: 30 } };
+    const first = await fakeNode(t, ({ headers }) => (headers["parley-ending"] ? reply : values));
+    const second = await fakeNode(t, () => values);
+    const source = `const { Client } = require(${JSON.stringify(require.resolve("../src/client.js"))});
+      new Client({ endpoints: ["${first.url}", "${second.url}"] }).bind("orders").then(() => process.exit(0));`;
+    await once(spawn(process.execPath, ["-e", source], { stdio: "ignore", timeout: 30_000 }), "exit");
+    assert.ok(second.requests.some(({ headers }) => headers["parley-ending"] === "orderly"));
+  });
+}

@@ -210,3 +210,22 @@ describe("a watch", { concurrency: true }, () => {
     await assert.rejects(collect(compacted), { code: "compacted" });
   });
 });
+
+it("trusts an intermediate authority without its root, but not its sibling", async (t) => {
+  const issue = (name, issuer) => {
+    const file = temporaryFile(t, name);
+    const request = `req -x509 -newkey ed25519 -nodes -subj /CN=${name} -addext subjectAltName=IP:127.0.0.1`.split(" ");
+    const signing = issuer ? ["-CA", issuer, "-CAkey", `${issuer}.key`] : [];
+    execFileSync("openssl", [...request, ...signing, "-keyout", `${file}.key`, "-out", file], { stdio: "pipe" });
+    return file;
+  };
+  const root = issue("root");
+  const issuer = issue("issuer", root);
+  const leaf = issue("node", issuer);
+  const cert = [leaf, issuer].map((file) => fs.readFileSync(file, "utf8")).join("");
+  const node = await fakeNode(t, written, { cert, key: fs.readFileSync(`${leaf}.key`) });
+  const put = (caFile) => clientOf(t, [node], { caFile }).keys.put("a", "1");
+  fs.writeFileSync(issuer, fs.readFileSync(issuer, "utf8").replaceAll("\n", "\r\n"));
+  assert.deepEqual([await put(issuer), await put(root)], [BIG, BIG]);
+  await assert.rejects(put(issue("sibling", root)), { message: /certificate/ });
+});

@@ -5,6 +5,7 @@ const fs = require("node:fs");
 const path = require("node:path");
 const { it } = require("node:test");
 const { promisify } = require("node:util");
+const esbuild = require("esbuild-wasm");
 const { fakeNode, temporaryFile } = require("./fake-node.js");
 
 const library = path.dirname(__dirname);
@@ -46,4 +47,16 @@ it("the installed package works with import, require and TypeScript, and lets th
   assert.equal((await run(process.execPath, "program.mjs", node.url)).stdout, "20 true\n");
   const options = ["--strict", "--noEmit", "--skipLibCheck", "--module", "node16", "consumer.mts", "consumer.cts"];
   await run(`${library}/node_modules/.bin/tsc`, ...options);
+});
+
+it("a bundle in either module format runs alone, and reports its exit", async (t) => {
+  const contents = `import { Client } from "./src/client.js";
+    new Client({ endpoints: [process.argv[2]] }).bind("orders").then(() => process.exit(0));`;
+  for (const [format, name] of Object.entries({ esm: "bundle.mjs", cjs: "bundle.cjs" })) {
+    const outfile = temporaryFile(t, name);
+    await esbuild.build({ stdin: { contents, resolveDir: library }, bundle: true, platform: "node", format, outfile });
+    const node = await fakeNode(t, () => ({ headers: { etag: '"1"', "parley-stable": false }, body: { pool: 20 } }));
+    await promisify(execFile)(process.execPath, [outfile, node.url], { timeout: 60_000 });
+    assert.ok(node.requests.some(({ headers }) => headers["parley-ending"] === "orderly"));
+  }
 });

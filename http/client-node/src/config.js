@@ -1,0 +1,70 @@
+"use strict";
+const { hasCode } = require("./errors.js");
+const { isSection, parseObject, stringify } = require("./json.js");
+const { checkRevision, locate, writeHeaders } = require("./keys.js");
+
+/** Leaves a node five seconds for the vote. */
+const ATTEMPT_MAX = 6666;
+
+/** @import * as api from "../index.js" */
+
+/** @implements {api.Config} */
+class Config {
+  #cluster;
+
+  /** @param {import("./cluster.js").Cluster} cluster */
+  constructor(cluster) {
+    this.#cluster = cluster;
+  }
+
+  /** @type {api.Config["get"]} */
+  async get(path, { signal } = {}) {
+    try {
+      const reply = await this.#cluster.send({ method: "GET", ...locate(path, "/v1/config/"), signal });
+      const { value } = parseObject(`{"value":${reply.body}}`) ?? reply.unreadable();
+      return { value, revision: reply.integer("etag") };
+    } catch (error) {
+      if (hasCode(error, "no-such-path")) return undefined;
+      throw error;
+    }
+  }
+
+  /** @type {(path: string | api.Values, value?: any, options?: api.ChangeOptions) => Promise<api.Commit>} */
+  async setClusterWide(path, value, options) {
+    if (typeof path === "string") return this.#release({ [path]: value }, options);
+    if (!isSection(path))
+      throw new TypeError("pass either a path and a value, or an object with a value for each path");
+    return this.#release(path, value);
+  }
+
+  /** @type {api.Config["delete"]} */
+  delete(path, options) {
+    return this.#release({}, { ...options, delete: [path] });
+  }
+
+  /** @type {(values: api.Values, options?: api.ChangeOptions & {delete?: readonly string[]}) => Promise<api.Commit>} */
+  async #release(values, options = {}) {
+    const { ifUnchanged, waitForAll, comment, signal } = options;
+    const changes = Object.entries(values).map(([path, value]) => {
+      if (value === undefined) throw new TypeError(`the value of ${path} is undefined`);
+      return { path, value };
+    });
+    const deletions = (options.delete ?? []).map((path) => ({ path, delete: true }));
+    const unchanged = ifUnchanged && {
+      prefixes: [ifUnchanged.prefix],
+      since: checkRevision("since", ifUnchanged.since),
+    };
+    const reply = await this.#cluster.send({
+      method: "POST",
+      path: `/v1/config-releases?applied=${waitForAll ? "all" : "none"}`,
+      headers: writeHeaders(options),
+      body: stringify({ changes: [...changes, ...deletions], comment, unchanged }),
+      attempt: Math.min(ATTEMPT_MAX, (this.#cluster.settings.timeout * 2) / 3),
+      signal,
+    });
+    const { revision, pending = [] } = reply.json("revision");
+    return { revision: BigInt(revision), pending };
+  }
+}
+
+module.exports = { Config };

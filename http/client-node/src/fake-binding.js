@@ -1,0 +1,45 @@
+"use strict";
+const { ParleyError } = require("./errors.js");
+const { stringify } = require("./json.js");
+const { convert } = require("./schema.js");
+const { reasonFor } = require("./values.js");
+
+/** @import * as api from "../index.js" */
+
+/**
+ * @template T
+ * @param {api.Values} first
+ * @param {api.BindOptions<T>} [options]
+ */
+async function fakeBinding(first, { schema, onChange } = {}) {
+  /** @type {T} */
+  let current;
+  /** @type {string[]} */
+  const rejections = [];
+  /** @type {api.FakeBinding<T>} */
+  const binding = {
+    get current() {
+      return current;
+    },
+    rejections,
+    async set(values) {
+      const text = stringify(values);
+      try {
+        const config = await convert({ text }, schema);
+        await onChange?.(config);
+        current = config;
+      } catch (cause) {
+        throw new ParleyError("rejected", `rejected the configuration: ${reasonFor(cause, [])}`, { cause });
+      }
+    },
+    reject(reason) {
+      rejections.push(reason);
+      return false;
+    },
+    async close() {},
+  };
+  await binding.set(first);
+  return binding;
+}
+
+module.exports = { fakeBinding };

@@ -1,0 +1,102 @@
+"use strict";
+// What the conformance suite cannot provoke on a real cluster.
+const assert = require("node:assert/strict");
+const { once } = require("node:events");
+const { describe, it } = require("node:test");
+const { clientOf, eventually, fakeNode, problem } = require("./fake-node.js");
+
+const granted = () => ({ body: { id: "9", token: 7 } });
+const count = (node, method) => node.requests.filter((request) => request.method === method).length;
+
+describe("coordination", { concurrency: true }, () => {
+  it("a change carries exact numbers and its options, and reports pending nodes", async (t) => {
+    const node = await fakeNode(t, () => ({ status: 202, body: { revision: 8, pending: ["n3"] } }));
+    const options = { ifUnchanged: { prefix: "a", since: 7n }, waitForAll: true, comment: "why" };
+    const commit = await clientOf(t, [node]).config.setClusterWide("a", 2n ** 63n - 1n, options);
+    assert.deepEqual([commit, node.requests[0].query.get("applied")], [{ revision: 8n, pending: ["n3"] }, "all"]);
+    assert.equal(
+      String(node.requests[0].body),
+      '{"changes":[{"path":"a","value":9223372036854775807}],"comment":"why","unchanged":{"prefixes":["a"],"since":7}}',
+    );
+  });
+
+  it("a failed change says who objected, and whether it happened", async (t) => {
+    const vetoed = problem(422, "rejected");
+    vetoed.body.errors = [{ field: "a", rule: "n2: too large" }];
+    const replies = [vetoed, "reset", problem(503, "too-few-votes"), "reset"];
+    const node = await fakeNode(t, () => replies.shift() ?? problem(503, "no-quorum"));
+    const { config } = clientOf(t, [node], { timeout: 4000 });
+    await assert.rejects(config.setClusterWide("a", 1), { message: /a: n2: too large/, outcome: "not-applied" });
+    await assert.rejects(config.setClusterWide("a", 1), { code: "too-few-votes", outcome: "not-applied" });
+    await assert.rejects(config.setClusterWide("a", 1), { code: "unavailable", outcome: "unknown" });
+  });
+
+  it("wrong arguments send nothing", async (t) => {
+    const node = await fakeNode(t, granted);
+    const client = clientOf(t, [node]);
+    for (const value of [undefined, [NaN], new Map()])
+      await assert.rejects(client.config.setClusterWide("a", value), TypeError);
+    await assert.rejects(client.singleton("a/b", granted), TypeError);
+    await assert.rejects(client.singleton("a"), TypeError);
+    await assert.rejects(client.oncePer("a", 3600, granted), RangeError);
+    await assert.rejects(client.register("a", ""), TypeError);
+    assert.deepEqual(node.requests, []);
+  });
+
+  it("a singleton campaigns after a failure, and resigns only when its function has settled", async (t) => {
+    const node = await fakeNode(t, granted);
+    const client = clientOf(t, [node]);
+    const resignations = [];
+    let terms = 0;
+    const run = async ({ signal }) => {
+      if (++terms === 1) throw new Error("no database");
+      await once(signal, "abort");
+      const renewals = count(node, "POST");
+      await eventually(() => count(node, "POST") > renewals);
+      resignations.push(count(node, "DELETE"));
+    };
+    await client.singleton("indexer", run, { ttl: 8000 });
+    await eventually(() => terms === 2);
+    await client.close();
+    assert.deepEqual([resignations, count(node, "DELETE")], [[1], 2]);
+    assert.match(client.warnings[0], /indexer has failed: no database/);
+  });
+
+  it("closing gives up on a function that does not stop", async (t) => {
+    const node = await fakeNode(t, granted);
+    let isRunning = false;
+    const task = await clientOf(t, [node]).singleton("indexer", () => new Promise(() => (isRunning = true)), {
+      ttl: 3000,
+    });
+    await eventually(() => isRunning);
+    await task.close();
+    assert.equal(count(node, "DELETE"), 1);
+  });
+
+  for (const isOwn of [true, false]) {
+    it(`a claim without a response ${isOwn ? "runs the job if it" : "skips the job if another"} was stored`, async (t) => {
+      let record;
+      let reads = 0;
+      const node = await fakeNode(t, ({ method, url, body }) => {
+        if (!url.startsWith("/v1/kv/")) return granted();
+        if (method === "PUT") {
+          record = { ...JSON.parse(body), ...(!isOwn && { claim: "another" }) };
+          return "reset";
+        }
+        if (record) reads++;
+        return {
+          status: record ? 200 : 404,
+          headers: { etag: '"5"', date: "Thu, 01 Jan 2015 10:59:59 GMT" },
+          body: record,
+        };
+      });
+      const runs = [];
+      const task = await clientOf(t, [node], { timeout: 3000 }).oncePer("report", 3_600_000, (start) =>
+        runs.push(start),
+      );
+      await eventually(() => reads >= 3);
+      await task.close();
+      assert.deepEqual(runs, isOwn ? [new Date("2015-01-01T10:00Z")] : []);
+    });
+  }
+});
