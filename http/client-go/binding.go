@@ -47,6 +47,7 @@ type Binding[T any] struct {
 // # Types
 //
 // The setting db.max-size fills the field MaxSize of the field DB: letter case, dashes and underscores do not matter.
+// If layers spell a field's name differently, the stronger layer wins.
 // The tag `parley:"name"` renames a field, and `parley:"-"` skips it. Every field needs a value unless it is a pointer,
 // slice, map or interface, or has the tag `parley:",optional"`. Settings without a field are ignored.
 //
@@ -90,5 +91,5 @@ func (b *Binding[T]) Get() T { return *b.value.Load() }
 func (b *Binding[T]) Close() error {
 	b.ending.CompareAndSwap(nil, ending{}.unlessPanicking())
 	b.cancel()
-	return awaitClosed(b.closed)
+	return awaitClosed(b.closed, closeTimeout)
 }

@@ -18,6 +18,7 @@ type cacheJSON struct {
 	Subject string          `json:"subject"`
 	Missing string          `json:"missing,omitempty"`
 	Values  json.RawMessage `json:"values"`
+	Ranks   map[string]int  `json:"ranks,omitempty"`
 }
 
 // load returns nil if nothing is cached.
@@ -35,7 +36,7 @@ func (c cache) load() (*version, error) {
 	if json.Unmarshal(content, &saved) != nil || saved.Subject != c.subject {
 		return nil, errors.New(c.path + " is damaged, or belongs to another application or profile")
 	}
-	return &version{stable: true, missing: saved.Missing, body: saved.Values}, nil
+	return &version{stable: true, missing: saved.Missing, body: saved.Values, ranks: saved.Ranks}, nil
 }
 
 // store replaces the file atomically. The file has mode 0600, because it contains opened secrets.
@@ -43,7 +44,7 @@ func (c cache) store(v *version) error {
 	if c.path == "" {
 		return nil
 	}
-	content, err := json.Marshal(cacheJSON{Subject: c.subject, Missing: v.missing, Values: v.body})
+	content, err := json.Marshal(cacheJSON{Subject: c.subject, Missing: v.missing, Values: v.body, Ranks: v.ranks})
 	if err != nil {
 		return err
 	}

@@ -1,8 +1,8 @@
 // Package parley is a client for Parley, a key-value and configuration store.
 //
 // A program needs one [Client]. [Bind] keeps a struct up to date with the configuration of an application, and takes
-// part in its roll-outs. The methods of Client read, write and watch keys, and acquire locks. Every call fails over
-// between the nodes of the cluster.
+// part in its roll-outs. The methods of Client change the configuration, read, write and watch keys, acquire locks, run
+// singletons, and register and find services. Every call fails over between the nodes of the cluster.
 package parley
 
 import (
@@ -30,6 +30,8 @@ type Client struct {
 	mu     sync.Mutex // orders the start of a task before or after Close
 	tasks  sync.WaitGroup
 	ending atomic.Pointer[ending] // from the first call that closed the client
+
+	background sync.Map // has each open *Task as a key
 }
 
 // New checks the settings and their files, and returns a client. It does not contact the cluster.
@@ -43,8 +45,8 @@ func New(settings Settings) (*Client, error) {
 	return c, nil
 }
 
-// Close cancels all calls, closes the bindings and watches, releases the locks, and waits until their goroutines have
-// ended. It fails only if a callback of the program is still running after ten seconds.
+// Close first closes each [Task]. It then cancels all calls, closes the bindings and watches, releases the locks, and
+// waits until their goroutines have ended. It fails only if a callback of the program is still running after ten seconds.
 //
 // A deferred Close that runs during a panic rejects the roll-outs whose values the program has. Otherwise Close does not
 // know why the program ends, so prefer [Client.CloseWithError].
@@ -56,6 +58,7 @@ func (c *Client) CloseWithError(err error) error { return c.close(endingWith(err
 
 func (c *Client) close(e ending) error {
 	c.ending.CompareAndSwap(nil, e.unlessPanicking())
+	err := c.closeBackground()
 	c.mu.Lock()
 	c.cancel(ErrClosed)
 	c.mu.Unlock()
@@ -65,7 +68,7 @@ func (c *Client) close(e ending) error {
 		c.tasks.Wait()
 		c.cluster.close()
 	}()
-	return awaitClosed(closed)
+	return errors.Join(err, awaitClosed(closed, closeTimeout))
 }
 
 // begin starts a task, whose context ends with the parent or with the client. The task must call end.
@@ -95,8 +98,8 @@ func (c *Client) call(ctx context.Context, req request) (*response, error) {
 	return c.cluster.send(ctx, req)
 }
 
-func awaitClosed(closed <-chan struct{}) error {
-	timer := time.NewTimer(closeTimeout)
+func awaitClosed(closed <-chan struct{}, timeout time.Duration) error {
+	timer := time.NewTimer(timeout)
 	defer timer.Stop()
 	select {
 	case <-closed:

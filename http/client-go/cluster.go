@@ -171,7 +171,7 @@ func (x *exchange) roundTrip(req request) *Error {
 		return x.fail(err)
 	}
 	status := x.response.StatusCode
-	if status < 300 || status == http.StatusNotModified {
+	if status < 300 || status == http.StatusNotModified || status == req.accepts {
 		return nil
 	}
 	body, _ := io.ReadAll(io.LimitReader(x.response.Body, 1<<20)) // The status suffices if the body is lost.

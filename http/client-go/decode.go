@@ -25,12 +25,22 @@ func parseValues(body []byte) (values map[string]any, err error) {
 }
 
 // A section holds the values at and below one name, by the rest of their names: "", ".pool" or "[0].host".
-type section map[string]any
+type section map[string]setting
+
+// A setting is a value with the position of its layer, which decides between the spellings of a field's name.
+type setting struct {
+	value any
+	rank  int
+}
 
 // decode fills the target, which is a pointer, from values by dotted name. Its errors name a setting, but never quote a
 // value. encoding/json would not do, because it cannot read "20" as a number or max-size as MaxSize.
-func decode(values map[string]any, target any) error {
-	return section{"": values}.decode("", reflect.ValueOf(target).Elem())
+func decode(values map[string]any, ranks map[string]int, target any) error {
+	root := section{"": {value: map[string]any{}}}
+	for name, value := range values {
+		root["."+name] = setting{value, ranks[name]}
+	}
+	return root.decode("", reflect.ValueOf(target).Elem())
 }
 
 func (s section) decode(name string, into reflect.Value) error {
@@ -57,36 +67,36 @@ func (s section) decode(name string, into reflect.Value) error {
 		return members.decodeSlice(name, into)
 	case s.isEmpty():
 		return missing(name)
-	case !decodeScalar(s[""], into):
+	case !decodeScalar(s[""].value, into):
 		return mismatch(name, into)
 	}
 	return nil
 }
 
 func (s section) isEmpty() bool {
-	value, ok := s[""]
-	return len(s) == 0 || len(s) == 1 && ok && value == nil
+	own, ok := s[""]
+	return len(s) == 0 || len(s) == 1 && ok && own.value == nil
 }
 
 // members spells out the section's own value, which must be a list or an object unless the section has other members.
 func (s section) members(isList bool) (members section, ok bool) {
 	members = maps.Clone(s)
 	delete(members, "")
-	switch value := s[""].(type) {
+	switch value := s[""].value.(type) {
 	case nil:
 		return members, true
 	case []any:
 		for i, element := range value {
-			members[fmt.Sprintf("[%d]", i)] = element
+			members[fmt.Sprintf("[%d]", i)] = setting{element, s[""].rank}
 		}
 		return members, isList
 	case map[string]any:
 		for key, member := range value {
-			members["."+key] = member
+			members["."+key] = setting{member, s[""].rank}
 		}
 		return members, !isList
 	}
-	return members, len(members) > 0 || s[""] == "" // A properties file has no other way to write an empty list.
+	return members, len(members) > 0 || s[""].value == "" // A properties file has no other way to write an empty list.
 }
 
 // cut splits ".db.pool" into "db" and ".pool", and "[0].host" into "0" and ".host".
@@ -116,7 +126,22 @@ func (s section) split() map[string]section {
 
 // fold makes max-size, max_size and MaxSize equal.
 func fold(name string) string {
-	return strings.ToLower(strings.NewReplacer("-", "", "_", "").Replace(name))
+	return strings.ToLower(strings.ReplaceAll(strings.ReplaceAll(name, "-", ""), "_", ""))
+}
+
+// hasRivalSpellings reports whether two names, or two of their sections, could belong to the same field.
+func hasRivalSpellings(values map[string]any) bool {
+	spellings := map[string]string{}
+	for name := range values {
+		for end := len(name); end > 0; end = strings.LastIndexAny(name[:end], ".[") {
+			folded := fold(name[:end])
+			if other, ok := spellings[folded]; ok && other != name[:end] {
+				return true
+			}
+			spellings[folded] = name[:end]
+		}
+	}
+	return false
 }
 
 func (s section) decodeStruct(name string, into reflect.Value) error {
@@ -150,13 +175,13 @@ func (s section) decodeStruct(name string, into reflect.Value) error {
 // find returns the members at and below a dotted name, in all its spellings.
 func (s section) find(name, dotted string) (section, error) {
 	key, below, isDeeper := strings.Cut(dotted, ".")
+	groups := s.split()
+	maps.DeleteFunc(groups, func(spelling string, _ section) bool { return fold(spelling) != fold(key) })
+	dropOverridden(groups)
 	merged := section{}
-	for spelling, group := range s.split() {
-		if fold(spelling) != fold(key) {
-			continue
-		}
+	for _, group := range groups {
 		for rest, value := range group {
-			if other, ok := merged[rest]; ok && fmt.Sprint(other) != fmt.Sprint(value) {
+			if other, ok := merged[rest]; ok && fmt.Sprint(other.value) != fmt.Sprint(value.value) {
 				return nil, fmt.Errorf("%s has different values under two spellings", (name + "." + key + rest)[1:])
 			}
 			merged[rest] = value
@@ -167,6 +192,30 @@ func (s section) find(name, dotted string) (section, error) {
 		return members.find(name+"."+key, below)
 	}
 	return merged, nil
+}
+
+// dropOverridden removes the values that a stronger layer sets under another spelling. A list is replaced as a whole.
+func dropOverridden(spellings map[string]section) {
+	for spelling, stronger := range spellings {
+		for other, weaker := range spellings {
+			if other != spelling {
+				maps.DeleteFunc(weaker, stronger.overrides())
+			}
+		}
+	}
+}
+
+func (s section) overrides() func(name string, other setting) bool {
+	lists := map[string]int{}
+	for name, each := range s {
+		if list, index, isElement := strings.Cut(name, "["); !isElement || strings.HasPrefix(index, "0]") {
+			lists[list] = each.rank
+		}
+	}
+	return func(name string, other setting) bool {
+		list, _, _ := strings.Cut(name, "[")
+		return max(s[name].rank, lists[list]) > other.rank
+	}
 }
 
 func (s section) decodeMap(name string, into reflect.Value) error {
@@ -225,7 +274,7 @@ func (s section) decodeAny(name string, into reflect.Value) error {
 	if s.isEmpty() {
 		return nil
 	}
-	if value := s[""]; len(s) == 1 && value != nil {
+	if value := s[""].value; len(s) == 1 && value != nil {
 		into.Set(reflect.ValueOf(value))
 		return nil
 	}

@@ -12,7 +12,7 @@ func decoded[T any](t *testing.T, body string) string {
 	values, err := parseValues([]byte(body))
 	is(t, err, nil)
 	var target T
-	if err := decode(values, &target); err != nil {
+	if err := decode(values, nil, &target); err != nil {
 		return err.Error()
 	}
 	return fmt.Sprint(target)
@@ -63,4 +63,35 @@ func TestDecodeNamesTheSettingButNotItsValue(t *testing.T) {
 	} {
 		equal(t, decoded[pool](t, body), want)
 	}
+}
+
+func TestFieldTakesStrongerLayerAndMapKeepsBothKeys(t *testing.T) {
+	values, _ := parseValues([]byte(`{"main-pool.max-size":"unset","main-pool.max_size":1,"mainPool.maxSize":20,
+		"main-pool.min":2,"host-names[0]":"a","host-names[1]":"b","hostNames":["c"],"units.Mb":1,"units.MB":8,
+		"error-pages[404]":"x","errorPages[503]":"y"}`))
+	var target struct {
+		MainPool          struct{ MaxSize, Min int }
+		HostNames         []string
+		Units, ErrorPages map[string]string
+	}
+	equal(t, hasRivalSpellings(values), true)
+	ranks := map[string]int{"mainPool.maxSize": 3, "hostNames": 3, "units.MB": 3, "errorPages[503]": 3}
+	cached := cache{path: tempFile(t, "")}
+	is(t, cached.store(&version{ranks: ranks}), nil)
+	loaded, err := cached.load()
+	is(t, err, nil)
+	is(t, decode(values, loaded.ranks, &target), nil)
+	equal(t, fmt.Sprint(target), "{{20 2} [c] map[MB:8 Mb:1] map[404:x 503:y]}")
+}
+
+func TestFakeBindingAppliesValuesAndKeepsThemAfterRejection(t *testing.T) {
+	var shares []int
+	fake, err := NewFakeBinding(App[map[string]int]{Apply: func(values map[string]int) error {
+		shares = append(shares, 60/values["db.pool"])
+		return nil
+	}}, map[string]any{"db": map[string]int{"pool": 20}})
+	is(t, err, nil)
+	is(t, fake.Set(map[string]any{"db.pool": "30"}), nil)
+	is(t, fake.Set(nil), ErrRejected)
+	equal(t, fmt.Sprint(shares, fake.Get(), fake.Close()), "[3 2] map[db.pool:30] <nil>")
 }

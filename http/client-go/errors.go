@@ -22,6 +22,7 @@ var (
 	ErrLockHeld    = errors.New("another client holds the lock")
 	ErrLockLost    = errors.New("the lock is no longer held")
 	ErrRejected    = errors.New("the configuration was rejected")
+	ErrProtected   = errors.New("a protection or a freeze forbids the change")
 	ErrClosed      = errors.New("the client, watch or lock is closed")
 )
 
@@ -36,12 +37,24 @@ var problemErrors = map[string]error{
 	"fenced":              ErrLockLost,
 	"no-such-lease":       ErrLockLost,
 	"lease-not-found":     ErrLockLost,
+	"no-such-path":        ErrNotFound,
+	"rejected":            ErrRejected,
+	"frozen":              ErrProtected,
+	"needs-review":        ErrProtected,
+	"needs-rollout":       ErrProtected,
+	tooFewVotes:           ErrUnavailable,
 }
+
+// tooFewVotes has the status 503, but is final: the proposal was aborted, and a retry would get the same response.
+const tooFewVotes = "too-few-votes"
 
 // An Error is the failure of a call.
 type Error struct {
 	Status int    // the HTTP status with which a node refused the request, or 0
 	Type   string // the kind of that refusal, such as "quota-exceeded"
+
+	MissingPermission string   // what a denied request needs, such as "write config features/checkout"
+	Violations        []string // what a schema or a node objects to in a change of the configuration
 
 	cause   error
 	inDoubt bool // a write may have been applied
@@ -73,15 +86,28 @@ func errorf(format string, args ...any) *Error {
 
 // refusal describes a response with an error status. It never quotes a body that is not a node's problem document.
 func refusal(node string, status int, body []byte) *Error {
-	var problem struct{ Type, Detail string }
+	var problem struct {
+		Type, Detail, Missing string
+		Errors                []struct{ Field, Rule string }
+	}
 	_ = json.Unmarshal(body, &problem)
 	kind, ok := strings.CutPrefix(problem.Type, "urn:parley:problem:")
 	if !ok {
 		kind, problem.Detail = "", "the endpoint may be a proxy, or not a Parley node"
+		problem.Missing, problem.Errors = "", nil
+	}
+	var violations []string
+	for i, each := range problem.Errors {
+		violations = append(violations, each.Field+": "+each.Rule)
+		if i < 5 && !strings.Contains(problem.Detail, violations[i]) {
+			problem.Detail += " " + violations[i]
+		}
 	}
 	return &Error{
-		Status: status,
-		Type:   kind,
+		Status:            status,
+		Type:              kind,
+		MissingPermission: problem.Missing,
+		Violations:        violations,
 		cause: fmt.Errorf("%s responded with %d %s: %s",
 			node, status, cmp.Or(kind, http.StatusText(status)), problem.Detail),
 	}
@@ -89,7 +115,7 @@ func refusal(node string, status int, body []byte) *Error {
 
 // temporary reports whether another node, or the same node a little later, may be able to serve the request.
 func (e *Error) temporary() bool {
-	return e.Status == 0 || e.Status >= 500 ||
+	return e.Status == 0 || e.Status >= 500 && e.Type != tooFewVotes ||
 		e.Status == http.StatusRequestTimeout || e.Status == http.StatusTooManyRequests
 }
 
@@ -105,5 +131,5 @@ func (e *Error) settlesDoubt() bool {
 	case http.StatusNotFound, http.StatusConflict, http.StatusPreconditionFailed, http.StatusPreconditionRequired:
 		return e.Type != ""
 	}
-	return false
+	return e.Type == tooFewVotes
 }

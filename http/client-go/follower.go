@@ -211,15 +211,13 @@ func (f *follower[T]) apply(ctx context.Context, v *version) error {
 	value := new(T)
 	values, err := parseValues(v.body)
 	if err == nil {
-		err = decode(values, value)
+		err = decode(values, v.ranks, value)
 	}
 	if err != nil {
 		return err
 	}
-	if validator, ok := any(value).(interface{ Validate() error }); ok {
-		if err := recovering(validator.Validate); err != nil {
-			return f.redact("validation failed", err)
-		}
+	if err := validate(value); err != nil {
+		return f.redact("validation failed", err)
 	}
 	if f.app.Apply != nil && (f.dirty || !reflect.DeepEqual(value, f.value.Load())) {
 		stop := f.keepTrying(ctx)
@@ -231,6 +229,13 @@ func (f *follower[T]) apply(ctx context.Context, v *version) error {
 	}
 	f.value.Store(value)
 	f.inUse = v
+	return nil
+}
+
+func validate(value any) error {
+	if validator, ok := value.(interface{ Validate() error }); ok {
+		return recovering(validator.Validate)
+	}
 	return nil
 }
 

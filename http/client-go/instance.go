@@ -12,6 +12,8 @@ type version struct {
 	stable  bool   // it contains nothing of an unfinished roll-out
 	missing string // the header Parley-Missing
 	body    []byte // a JSON object with a member for each dotted name
+
+	ranks map[string]int // the position of each name's layer; nil unless some name has several spellings
 }
 
 // lacks lists what has no entries: "application", or "profile:" and a name.

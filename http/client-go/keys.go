@@ -35,6 +35,12 @@ func (e entryJSON) entry() Entry {
 // A Condition must hold for a write to be applied. The zero value always holds.
 type Condition struct{ header, value string }
 
+func (c Condition) addTo(header http.Header) {
+	if c != (Condition{}) {
+		header.Set(c.header, strings.Join(append(header.Values(c.header), c.value), ","))
+	}
+}
+
 // IfRevision lets a write fail with [ErrConflict] unless the key was last changed in this revision. With 0, the key
 // must not exist.
 func IfRevision(revision int64) Condition {
@@ -55,10 +61,9 @@ func (c *Client) Get(ctx context.Context, key string) (Entry, error) {
 	if err != nil {
 		return Entry{}, err
 	}
-	etag := strings.TrimPrefix(res.header.Get("ETag"), "W/") // A proxy that compresses makes the tag weak.
-	revision, err := strconv.ParseInt(strings.Trim(etag, `"`), 10, 64)
+	revision, err := res.modRevision()
 	if err != nil {
-		return Entry{}, &Error{cause: errNotParley}
+		return Entry{}, err
 	}
 	return Entry{Key: key, Value: res.body, Revision: revision}, nil
 }
@@ -80,14 +85,7 @@ func (c *Client) Delete(ctx context.Context, key string, conditions ...Condition
 func (c *Client) write(ctx context.Context, req request, conditions []Condition) (revision int64, err error) {
 	req.header.Set(idempotencyKey, randomID())
 	for _, condition := range conditions {
-		if condition == (Condition{}) {
-			continue
-		}
-		value := condition.value
-		if earlier := req.header.Get(condition.header); earlier != "" {
-			value = earlier + "," + value
-		}
-		req.header.Set(condition.header, value)
+		condition.addTo(req.header)
 	}
 	res, err := c.call(ctx, req)
 	if err != nil {
@@ -127,9 +125,11 @@ func (c *Client) List(ctx context.Context, prefix string) (entries []Entry, revi
 	}
 }
 
-// keyRequest returns a request for one key.
-func keyRequest(method, key string) request {
-	req := newRequest(method, "/v1/kv/"+strings.ReplaceAll(escape(key), "%2F", "/"))
+func keyRequest(method, key string) request { return pathRequest(method, "/v1/kv/", key) }
+
+// pathRequest returns a request for one key, or one entry of the configuration.
+func pathRequest(method, route, key string) request {
+	req := newRequest(method, route+strings.ReplaceAll(escape(key), "%2F", "/"))
 	// A proxy that merges slashes or resolves dots would turn one key into another. This header lets the node notice.
 	if path := "/" + key; strings.Contains(path, "//") || strings.Contains(path, "/.") {
 		req.header.Set("Parley-Path", req.path)

@@ -14,11 +14,24 @@ const (
 	roundSpacing   = 200 * time.Millisecond // prevents a busy loop if the rounds of a wait end at once
 )
 
-// A Lock is a distributed lock that this client holds. The client renews it until it is unlocked or lost.
+// A lockKind has the names in which the requests for a lock and for an election differ.
+type lockKind struct {
+	route, fencePrefix string
+	ownerFields        []string
+}
+
+var (
+	plainLock = lockKind{"/v1/locks/", "", []string{"owner"}}
+	election  = lockKind{"/v1/elections/", "election/", []string{"candidate", "value"}}
+)
+
+// A Lock is a distributed lock that this client holds, or the term of a singleton. The client renews it until it is
+// unlocked or lost.
 //
 // A process that was paused can believe in a lock that has passed to another holder. So write with [FencedBy], or
 // give the [Lock.Token] to whatever else the lock protects.
 type Lock struct {
+	kind  lockKind
 	name  string
 	token int64
 	lease *lease
@@ -35,12 +48,12 @@ type Lock struct {
 //
 // ttl is how long the lock outlives a holder that has died: 3 seconds to 24 hours, or 0 for 15 seconds.
 func (c *Client) Lock(ctx context.Context, name string, ttl time.Duration) (*Lock, error) {
-	return c.lock(ctx, name, ttl, true)
+	return c.lock(ctx, plainLock, name, ttl, true)
 }
 
 // TryLock is like [Client.Lock], but fails with [ErrLockHeld] instead of waiting for another holder.
 func (c *Client) TryLock(ctx context.Context, name string, ttl time.Duration) (*Lock, error) {
-	return c.lock(ctx, name, ttl, false)
+	return c.lock(ctx, plainLock, name, ttl, false)
 }
 
 // Token returns the fencing token, which is greater than that of every earlier holder.
@@ -62,12 +75,20 @@ func (l *Lock) Unlock(ctx context.Context) error {
 	}
 }
 
-func (l *Lock) fence() string { return fmt.Sprintf("%s:%d", l.name, l.token) }
+func (l *Lock) fence() string { return fmt.Sprintf("%s%s:%d", l.kind.fencePrefix, l.name, l.token) }
 
-func (c *Client) lock(ctx context.Context, name string, ttl time.Duration, waits bool) (*Lock, error) {
+func checkTTL(ttl time.Duration) (time.Duration, error) {
 	ttl = cmp.Or(ttl, defaultLockTTL)
 	if ttl < 3*time.Second || ttl > 24*time.Hour {
-		return nil, errorf("the TTL of a lock must be between 3 seconds and 24 hours, not %v", ttl)
+		return 0, errorf("the TTL must be between 3 seconds and 24 hours, not %v", ttl)
+	}
+	return ttl, nil
+}
+
+func (c *Client) lock(ctx context.Context, kind lockKind, name string, ttl time.Duration, waits bool) (*Lock, error) {
+	ttl, err := checkTTL(ttl)
+	if err != nil {
+		return nil, err
 	}
 	task, end := c.begin(context.WithoutCancel(ctx))
 	for {
@@ -76,7 +97,7 @@ func (c *Client) lock(ctx context.Context, name string, ttl time.Duration, waits
 			end()
 			return nil, err
 		}
-		l := &Lock{name: name, lease: lease, released: make(chan struct{})}
+		l := &Lock{kind: kind, name: name, lease: lease, released: make(chan struct{})}
 		if err = l.acquire(ctx, waits); err == nil {
 			l.ctx, l.cancel = context.WithCancelCause(task)
 			go func() {
@@ -120,8 +141,11 @@ func (l *Lock) acquire(ctx context.Context, waits bool) error {
 // been granted by the end of the round.
 func (l *Lock) claim(ctx context.Context, waits bool, round time.Duration) error {
 	c := l.lease.client
-	req := newRequest(http.MethodPost, "/v1/locks/"+escape(l.name))
-	fields := map[string]string{"owner": c.name, "lease": l.lease.id}
+	req := newRequest(http.MethodPost, l.kind.route+escape(l.name))
+	fields := map[string]string{"lease": l.lease.id}
+	for _, field := range l.kind.ownerFields {
+		fields[field] = c.name
+	}
 	roundCtx := ctx
 	if waits {
 		fields["wait"] = "5m" // the most that a node accepts
@@ -165,7 +189,7 @@ func (l *Lock) hold() {
 	}
 	if context.Cause(l.ctx) == ErrLockLost {
 		// The lease is left to expire, because the holder needs the remaining time to stop its work.
-		lease.client.log.Warn("parley: lost a lock", "lock", l.name)
+		lease.client.log.Warn("parley: lost a lock", "lock", l.kind.fencePrefix+l.name)
 	} else {
 		l.releaseErr = lease.revoke()
 	}

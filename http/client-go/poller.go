@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
 )
@@ -17,6 +18,7 @@ type poller struct {
 	cluster  *cluster
 	path     string
 	query    url.Values
+	layers   []string // their prefixes, weakest first
 	session  string
 	legacyAt time.Time // when a node last ignored a verdict
 }
@@ -25,8 +27,14 @@ func newPoller(c *cluster, application string, profiles []string) *poller {
 	query := url.Values{"secrets": {"open"}}
 	if len(profiles) > 0 {
 		query.Set("profiles", strings.Join(profiles, ","))
+	} else {
+		profiles = []string{"default"}
 	}
-	return &poller{cluster: c, path: "/v1/config-apps/" + escape(application), query: query, session: randomID()}
+	p := &poller{cluster: c, path: "/v1/config-apps/" + escape(application), query: query, session: randomID()}
+	for _, profile := range strings.Split("_base,"+strings.Join(profiles, ","), ",") {
+		p.layers = append(p.layers, "application/"+profile+"/", application+"/"+profile+"/")
+	}
+	return p
 }
 
 // longHold is the wait of an idle poll. It delays the move from a silent node, so it is short if there are several.
@@ -66,13 +74,43 @@ func (p *poller) poll(ctx context.Context, node int32, r report, hold time.Durat
 	if res.status == http.StatusNotModified && r.etag != "" {
 		return v, nil
 	}
-	if _, err := parseValues(res.body); err != nil || v.etag == "" {
+	values, malformed := parseValues(res.body)
+	if malformed != nil || v.etag == "" {
 		p.legacyAt = time.Time{}
 		p.cluster.leave(node)
 		return nil, errorf("%s: %w", p.cluster.nodes[node], errNotParley)
 	}
 	v.body = res.body
+	if hasRivalSpellings(values) {
+		if v.ranks, err = p.readRanks(ctx, node, res); err != nil {
+			return nil, err
+		}
+	}
 	return v, nil
+}
+
+// readRanks asks for the layers of exactly the values that a poll has delivered.
+func (p *poller) readRanks(ctx context.Context, node int32, polled *response) (map[string]int, *Error) {
+	req := newRequest(http.MethodGet, p.path)
+	req.query = url.Values{"as": {"explain"}, "profiles": p.query["profiles"]}
+	req.query.Set("revision", polled.header.Get("Parley-Revision"))
+	if polled.header.Get("Parley-Stable") != "" {
+		req.header.Set("Parley-Client", p.cluster.settings.Instance)
+		req.header.Set("Parley-Snapshot", polled.header.Get("ETag"))
+	}
+	res, err := p.cluster.sendTo(ctx, node, req)
+	if err != nil {
+		return nil, err
+	}
+	var explanation struct{ Values []struct{ Name, Path string } }
+	if res.decode(&explanation) != nil {
+		return nil, errorf("%s: %w", p.cluster.nodes[node], errNotParley)
+	}
+	ranks := map[string]int{}
+	for _, v := range explanation.Values {
+		ranks[v.Name] = slices.IndexFunc(p.layers, func(layer string) bool { return strings.HasPrefix(v.Path, layer) })
+	}
+	return ranks, nil
 }
 
 // deliver tries the nodes in turn until one has taken the report.

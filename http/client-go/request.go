@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"net/http"
 	"net/url"
+	"strconv"
 	"strings"
 	"time"
 )
@@ -18,6 +19,7 @@ type request struct {
 	header http.Header
 	body   []byte
 
+	accepts int           // an error status that counts as a response
 	hold    time.Duration // how long the node may hold the request on purpose
 	timeout time.Duration // how much longer than that one attempt may take
 }
@@ -47,6 +49,15 @@ func (r *response) decode(into any) error {
 		return &Error{cause: errNotParley}
 	}
 	return nil
+}
+
+// modRevision reads the ETag, which a proxy that compresses makes weak.
+func (r *response) modRevision() (int64, error) {
+	revision, err := strconv.ParseInt(strings.Trim(strings.TrimPrefix(r.header.Get("ETag"), "W/"), `"`), 10, 64)
+	if err != nil {
+		return 0, &Error{cause: errNotParley}
+	}
+	return revision, nil
 }
 
 func jsonObject(fields map[string]string) []byte {

@@ -116,3 +116,10 @@ func hostName() string {
 	}
 	return "client"
 }
+
+func checkName(name string) error {
+	if !validName.MatchString(name) {
+		return errorf("a name must be 1 to 128 letters, digits, dots, dashes or underscores, not %q", name)
+	}
+	return nil
+}

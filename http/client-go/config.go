@@ -1,0 +1,127 @@
+package parley
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"slices"
+	"time"
+)
+
+const voteTimeout = 5 * time.Second
+
+// A Commit is a change of the configuration that has taken effect.
+type Commit struct {
+	Revision int64
+	Pending  []string // with [WaitForAll], the nodes that did not confirm in time
+}
+
+// A ChangeOption modifies a change of the configuration. Each [Condition] is one, but [IfRevision] needs a change of a
+// single path.
+type ChangeOption interface{ applyTo(*release) }
+
+// A release is the request for a change, with the fields of its body.
+type release struct {
+	request
+	fields map[string]any
+}
+
+type changeOption func(*release)
+
+func (o changeOption) applyTo(r *release) { o(r) }
+
+func (c Condition) applyTo(r *release) { c.addTo(r.header) }
+
+// WaitForAll makes a change wait up to five seconds until all nodes have applied it.
+func WaitForAll() ChangeOption {
+	return changeOption(func(r *release) { r.query.Set("applied", "all") })
+}
+
+// IfUnchanged lets a change fail with [ErrConflict] if an entry with the prefix has changed after the revision.
+func IfUnchanged(prefix string, revision int64) ChangeOption {
+	return changeOption(func(r *release) {
+		r.fields["unchanged"] = map[string]any{"prefixes": []string{prefix}, "since": revision}
+	})
+}
+
+// WithComment records the reason for a change in the history.
+func WithComment(comment string) ChangeOption {
+	return changeOption(func(r *release) { r.fields["comment"] = comment })
+}
+
+// SetClusterWide sets a path of the configuration to the JSON form of a value, once the nodes have voted for it. It
+// fails with [ErrRejected] if a schema or a node objects, and with [ErrProtected] if a protection or a freeze does.
+// After an error, nothing has changed, unless the error is [ErrUnknownOutcome].
+func (c *Client) SetClusterWide(ctx context.Context, path string, value any, options ...ChangeOption) (Commit, error) {
+	return c.ChangeClusterWide(ctx, map[string]any{path: value}, nil, options...)
+}
+
+// DeleteClusterWide removes an entry if it exists. It fails in the same way as [Client.SetClusterWide].
+func (c *Client) DeleteClusterWide(ctx context.Context, path string, options ...ChangeOption) (Commit, error) {
+	return c.ChangeClusterWide(ctx, nil, []string{path}, options...)
+}
+
+// ChangeClusterWide sets and deletes several paths, all or none. It fails in the same way as [Client.SetClusterWide].
+func (c *Client) ChangeClusterWide(
+	ctx context.Context, values map[string]any, deletions []string, options ...ChangeOption,
+) (commit Commit, err error) {
+	type change struct {
+		Path   string          `json:"path"`
+		Value  json.RawMessage `json:"value,omitempty"`
+		Delete bool            `json:"delete,omitempty"`
+	}
+	changes := []change{}
+	for path, value := range values {
+		encoded, err := encodeValue(value)
+		if err != nil {
+			return Commit{}, errorf("the value of %s: %w", path, err)
+		}
+		changes = append(changes, change{Path: path, Value: encoded})
+	}
+	for _, path := range deletions {
+		changes = append(changes, change{Path: path, Delete: true})
+	}
+	slices.SortFunc(changes, func(a, b change) int { return cmp.Compare(a.Path, b.Path) })
+
+	r := release{newRequest(http.MethodPost, "/v1/config-releases"), map[string]any{"changes": changes}}
+	r.header.Set(idempotencyKey, randomID())
+	// The node gives up before the client does, because only the node knows what became of the change.
+	r.query.Set("timeout", fmt.Sprintf("%dms", min(voteTimeout, c.timeout/2).Milliseconds()))
+	for _, option := range options {
+		option.applyTo(&r)
+	}
+	r.body, _ = encodeValue(r.fields) // cannot fail, because the values are already encoded
+	res, err := c.call(ctx, r.request)
+	if err != nil {
+		return Commit{}, err
+	}
+	if res.decode(&commit) != nil || commit.Revision == 0 {
+		return Commit{}, &Error{cause: errNotParley, inDoubt: true}
+	}
+	return commit, nil
+}
+
+// GetClusterWide decodes the stable value of a path like [json.Unmarshal], and returns the revision of its last change.
+// A secret stays encrypted, and a missing entry gives [ErrNotFound].
+func (c *Client) GetClusterWide(ctx context.Context, path string, into any) (revision int64, err error) {
+	res, err := c.call(ctx, pathRequest(http.MethodGet, "/v1/config/", path))
+	if err != nil {
+		return 0, err
+	}
+	if json.Unmarshal(res.body, into) != nil { // The decoder's error can quote the value.
+		return 0, errorf("%s does not fit into a %T", path, into)
+	}
+	return res.modRevision()
+}
+
+// encodeValue does not escape HTML, because a node keeps the text of a value as it was sent.
+func encodeValue(value any) ([]byte, error) {
+	var text bytes.Buffer
+	encoder := json.NewEncoder(&text)
+	encoder.SetEscapeHTML(false)
+	err := encoder.Encode(value)
+	return text.Bytes(), err
+}
