@@ -1,4 +1,5 @@
 // Lets the conformance suite drive the Node.js library: one JSON object per line, in both directions.
+import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { Client } from "parley-client";
@@ -7,6 +8,8 @@ import { z } from "zod";
 const milliseconds = (seconds) => (seconds === undefined ? undefined : seconds * 1000);
 const parley = new Client({ timeout: milliseconds(process.env.ADAPTER_TIMEOUT || undefined) });
 const locks = new Map();
+const terms = new Map();
+const tasks = {};
 let binding;
 let isHealthy = true;
 
@@ -37,6 +40,13 @@ async function forward(watch) {
   for await (const { type, key, value = null, revision } of watch) emit({ event: "key", type, key, value, revision });
 }
 
+async function lead(term) {
+  terms.set(Number(term.token), term);
+  emit({ event: "term-began", token: term.token });
+  await once(term.signal, "abort");
+  emit({ event: "term-ended", token: term.token });
+}
+
 const operations = {
   async bind({ application, profiles, cache, timeout }) {
     const options = { profiles, schema, onChange, healthCheck: () => isHealthy };
@@ -52,8 +62,8 @@ const operations = {
     const entry = await parley.keys.get(key);
     return { value: entry?.value ?? null, revision: entry?.revision ?? 0 };
   },
-  async put({ key, value, if_revision: ifRevision, lock }) {
-    return { revision: await parley.keys.put(key, value, { ifRevision, lock: locks.get(lock) }) };
+  async put({ key, value, if_revision: ifRevision, lock, term }) {
+    return { revision: await parley.keys.put(key, value, { ifRevision, lock: locks.get(lock) ?? terms.get(term) }) };
   },
   async delete({ key }) {
     await parley.keys.delete(key);
@@ -75,6 +85,38 @@ const operations = {
     return { token: lock.token };
   },
   unlock: ({ name }) => locks.get(name).release(),
+  async typed({ application, profiles }) {
+    const schema = z.object({ db: z.object({ max_size: z.int() }) });
+    const typed = await parley.bind(application, { profiles, schema });
+    await typed.close();
+    return typed.current.db;
+  },
+  "set-cluster-wide"({ changes, if_revision: ifRevision, wait_for_all: waitForAll }) {
+    const options = { ifRevision, waitForAll };
+    const entries = Object.entries(changes);
+    if (entries.length === 1) {
+      const [[path, value]] = entries;
+      return value === null ? parley.config.delete(path, options) : parley.config.setClusterWide(path, value, options);
+    }
+    const values = Object.fromEntries(entries.filter(([, value]) => value !== null));
+    const deletions = Object.keys(changes).filter((path) => changes[path] === null);
+    return parley.config.setClusterWide(values, { ...options, delete: deletions });
+  },
+  "get-config": async ({ path }) => (await parley.config.get(path)) ?? { value: null, revision: 0 },
+  async singleton({ op, name, ttl }) {
+    tasks[op] = await parley.singleton(name, lead, { ttl: milliseconds(ttl) });
+  },
+  async "once-per"({ op, name, period, ttl }) {
+    const job = (start) => emit({ event: "ran", period: start.getTime() });
+    tasks[op] = await parley.oncePer(name, milliseconds(period), job, { ttl: milliseconds(ttl) });
+  },
+  async register({ op, service, address, ttl }) {
+    tasks[op] = await parley.register(service, address, { ttl: milliseconds(ttl) });
+  },
+  async instances({ op, service }) {
+    tasks[op] = await parley.instances(service, (addresses) => emit({ event: "instances", addresses }));
+  },
+  stop: ({ what }) => tasks[what].close(),
 };
 
 for await (const line of createInterface({ input: process.stdin })) {
@@ -82,8 +124,7 @@ for await (const line of createInterface({ input: process.stdin })) {
   try {
     emit({ id: request.id, ok: true, ...(await operations[request.op](request)) });
   } catch (error) {
-    const isWrite = request.op === "put" || request.op === "delete";
-    emit({ id: request.id, ok: false, error: error.message, outcome: isWrite ? error.outcome : undefined });
+    emit({ id: request.id, ok: false, error: error.message, outcome: error.outcome, type: error.code });
   }
 }
 await parley.close();

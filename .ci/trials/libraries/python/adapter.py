@@ -4,6 +4,7 @@ import json
 import os
 import sys
 import threading
+from datetime import datetime
 from typing import Any
 
 import parley
@@ -57,6 +58,8 @@ class Adapter:
         self.client = client
         self.healthy = True
         self.locks: dict[str, parley.Lock] = {}
+        self.terms: dict[int, parley.Term] = {}
+        self.tasks: dict[str, parley.Task] = {}
 
     def bind(self, application: str, profiles: list[str], **options: Any) -> Json:
         self.binding = self.client.bind(
@@ -68,6 +71,13 @@ class Adapter:
             **options,
         )
         return self.current()
+
+    def typed(self, application: str, profiles: list[str]) -> Json:
+        import pydantic  # Slow to import, and only this operation needs it.
+
+        settings = pydantic.create_model("Settings", db=pydantic.create_model("Database", max_size=int))
+        with self.client.bind(application, *profiles, validate=settings.model_validate) as binding:
+            return {"max_size": binding.value.db.max_size}
 
     def current(self) -> Json:
         return {"values": self.binding.value}
@@ -82,8 +92,8 @@ class Adapter:
         entry = self.client.keys.get(key)
         return {"value": entry.text, "revision": entry.revision} if entry else {"value": None, "revision": 0}
 
-    def put(self, key: str, value: str, if_revision: int | None = None, lock: str | None = None) -> Json:
-        held = self.locks[lock] if lock else None
+    def put(self, key: str, value: str, if_revision: int | None = None, lock: str = "", term: int = 0) -> Json:
+        held = self.locks[lock] if lock else self.terms.get(term)
         return {"revision": self.client.keys.put(key, value, if_revision=if_revision, lock=held)}
 
     def delete(self, key: str) -> None:
@@ -103,13 +113,51 @@ class Adapter:
     def unlock(self, name: str) -> None:
         self.locks.pop(name).release()
 
+    def set_cluster_wide(self, changes: Json, **options: Any) -> Json:
+        values = {path: value for path, value in changes.items() if value is not None}
+        deletions = [path for path in changes if path not in values]
+        if len(changes) > 1:
+            commit = self.client.config.set_cluster_wide(values, delete=deletions, **options)
+        elif values:
+            commit = self.client.config.set_cluster_wide(*values.popitem(), **options)
+        else:
+            commit = self.client.config.delete(deletions[0], **options)
+        return vars(commit)
+
+    def get_config(self, path: str) -> Json:
+        return vars(self.client.config.get(path) or parley.ConfigEntry(None, 0))
+
+    def singleton(self, name: str, ttl: float) -> None:
+        def lead(term: parley.Term) -> None:
+            self.terms[term.token] = term
+            emit(event="term-began", token=term.token)
+            term.stopping.wait()
+            emit(event="term-ended", token=term.token)
+
+        self.tasks["singleton"] = self.client.singleton(name, lead, ttl=ttl)
+
+    def once_per(self, name: str, period: float, ttl: float) -> None:
+        def job(start: datetime, _: parley.Term) -> None:
+            emit(event="ran", period=int(start.timestamp()) * 1000)
+
+        self.tasks["once-per"] = self.client.once_per(name, period, job, ttl=ttl)
+
+    def register(self, service: str, address: str, ttl: float) -> None:
+        self.tasks["register"] = self.client.register(service, address, ttl=ttl)
+
+    def instances(self, service: str) -> None:
+        self.tasks["instances"] = self.client.instances(service, lambda found: emit(event="instances", addresses=found))
+
+    def stop(self, what: str) -> None:
+        self.tasks.pop(what).close()
+
 
 with parley.Client(timeout=float(os.environ.get("ADAPTER_TIMEOUT", "30"))) as client:
     adapter = Adapter(client)
     for line in sys.stdin.buffer:
         request = json.loads(line)
-        number, operation = request.pop("id"), request.pop("op")
+        number, operation = request.pop("id"), request.pop("op").replace("-", "_")
         try:
             emit(id=number, ok=True, **getattr(adapter, operation)(**request) or {})
         except parley.ParleyError as error:
-            emit(id=number, ok=False, error=str(error), outcome=error.outcome)
+            emit(id=number, ok=False, error=str(error), outcome=error.outcome, type=error.type)

@@ -262,6 +262,20 @@ def wrong_type(trial: Trial) -> None:
     adapter.fails("bind", **trial.binding())
 
 
+def spellings(trial: Trial) -> None:
+    trial.cluster.call("PUT", f"/v1/config/{trial.app}/_base/db/max_size", 10)
+    trial.set({"db.maxSize": 20})
+    adapter = trial.adapter()
+    expect("the field", 20, adapter.call("typed", **trial.binding())["max_size"])
+    # The stronger layer of a canary differs from that of the stable values.
+    trial.cluster.call(
+        "POST",
+        "/v1/config-rollouts",
+        {"changes": [{"path": f"{trial.app}/eu/db/max-size", "value": 30}], "stages": [{"labels": "zone=a", "for": "1h"}]},
+    )
+    expect("the canary's field", 30, adapter.call("typed", **trial.binding(profiles=["prod", "eu"]))["max_size"])
+
+
 def service_late_failure(trial: Trial) -> None:
     trial.set({"db.pool": 20})
     services = [trial.service(trial.directory / f"cache-{number}") for number in range(3)]
@@ -296,6 +310,7 @@ CASES = (
     rejected_stable_value,
     first_values_are_reverted,
     change,
+    spellings,
     keys,
     long_list,
     wrong_token,

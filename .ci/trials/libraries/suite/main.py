@@ -15,8 +15,10 @@ from collections.abc import Callable, Iterable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+from benchmark import succession
 from cases import CASES
 from cluster import Cluster
+from coordination_cases import COORDINATION_CASES
 from ending_cases import ending_cases
 from server_cases import server_cases
 from shared_cases import EVENTS, Parts
@@ -137,8 +139,10 @@ def run_suite(libraries: list[str], only: str, exhaustive: bool, release: str, w
             cluster.start()
         installed = [library for library, installation in installations.items() if installation.result()]
         cluster.call("PUT", "/v1/config/orders/prod/db/pool", 20)
+        # A case cannot attach this itself, because a new schema aborts the changes that other cases are making.
+        cluster.call("PUT", "/v1/config-schemas/limits/", {"type": "integer"})
         print(f"the libraries and the cluster are ready after {time.monotonic() - began:.0f} s")
-        selected = select(CASES)
+        selected = select([succession] if only == succession.__name__ else CASES + COORDINATION_CASES)
         while any(run.passed is None for run in selected):
             advance(selected, CASES_AT_ONCE)
         advance(select_generated(lambda library: ending_cases(library, exhaustive or bool(release), bool(release))), ENDINGS_AT_ONCE)
@@ -164,6 +168,7 @@ def run_suite(libraries: list[str], only: str, exhaustive: bool, release: str, w
 def main() -> int:
     parser = argparse.ArgumentParser(prog=".ci/trials/libraries/try")
     parser.add_argument("--only", default="", metavar="REGEX", help="run only the cases whose names match")
+    parser.add_argument("--benchmark", action="store_const", dest="only", const=succession.__name__, help="time a singleton's successor")
     parser.add_argument("--all", action="store_true", help="add the whole table of endings, and real servers")
     parser.add_argument("--release", default="", metavar="COMMIT", help="try only crashing values, with the libraries of this release")
     parser.add_argument("libraries", nargs="*", metavar="|".join(LIBRARIES))

@@ -12,6 +12,7 @@ from pathlib import Path
 
 from cases import FIRST
 from cluster import Cluster
+from coordination_cases import coordination_hung_node, coordination_outage, list_after_compaction
 from programs import Adapter
 from trial import Trial
 from waiting import eventually, expect, require
@@ -168,9 +169,16 @@ def change_of_orders(cluster: Cluster) -> Iterator[None]:
     yield
 
 
+@contextmanager
+def compaction(cluster: Cluster) -> Iterator[None]:
+    cluster.call("POST", "/v1/compact", {"revision": cluster.call("PUT", "/v1/kv/compacted", b"")["revision"]})
+    yield
+
+
 EVENTS: dict[Callable[[Cluster], AbstractContextManager[None]], tuple[Callable[[Trial], Parts], ...]] = {
     change_of_orders: (guide_example,),
-    Cluster.hung_node: (hung_node, service_hung_node),
+    compaction: (list_after_compaction,),
+    Cluster.hung_node: (hung_node, service_hung_node, coordination_hung_node),
     Cluster.restart: (restart,),
-    Cluster.outage: (start_from_cache, start_without_cache, write_during_outage, lock_lost_in_outage, service_outage),
+    Cluster.outage: (start_from_cache, start_without_cache, write_during_outage, lock_lost_in_outage, service_outage, coordination_outage),
 }

@@ -31,7 +31,9 @@ class Trial:
     def prepare(self) -> None:
         self.directory.mkdir()
         permissions = [f"read {kind} {app}/*" for kind in ("config", "secret") for app in (self.app, "application", "orders")]
-        permissions += [f"{verb} {what}" for verb in ("read", "write") for what in (f"key {self.app}/*", f"lock {self.app}")]
+        owned = ("key {}/*", "lock {}", "lock {}-job", "key once-per/{}-job", "key services/{}/*")
+        permissions += [f"{verb} {what.format(self.app)}" for verb in ("read", "write") for what in owned]
+        permissions += [f"write config {prefix}/*" for prefix in (self.app, "limits")]
         self.cluster.call("PUT", f"/v1/access/roles/{self.app}", {"permissions": permissions})
         self.cluster.call("PUT", f"/v1/access/users/{self.app}", {"roles": [self.app]})
         self.first_token_id = self.new_token("1h")

@@ -23,8 +23,12 @@ type request struct {
 	ID                             any
 	Op, Application, Cache         string
 	Key, Value, Prefix, Name, Lock string
+	Path, Service, Address, What   string
+	Changes                        object
+	Term                           int64
+	WaitForAll                     bool `json:"wait_for_all"`
 	Profiles                       []string
-	Timeout, TTL, Wait             float64
+	Timeout, TTL, Wait, Period     float64
 	Healthy                        bool
 	IfRevision                     *int64 `json:"if_revision"`
 }
@@ -45,6 +49,8 @@ type adapter struct {
 	client    *parley.Client
 	binding   *parley.Binding[values]
 	locks     map[string]*parley.Lock
+	tasks     map[string]io.Closer
+	terms     sync.Map // by token
 	unhealthy atomic.Bool
 	output    sync.Mutex
 }
@@ -59,7 +65,7 @@ func main() {
 		log.Fatal(err)
 	}
 	defer client.Close()
-	a := &adapter{client: client, locks: map[string]*parley.Lock{}}
+	a := &adapter{client: client, locks: map[string]*parley.Lock{}, tasks: map[string]io.Closer{}}
 	for input := json.NewDecoder(os.Stdin); ; {
 		var req request
 		if err := input.Decode(&req); err == io.EOF {
@@ -73,11 +79,12 @@ func main() {
 		}
 		reply["id"], reply["ok"] = req.ID, err == nil
 		if err != nil {
-			reply["error"] = err.Error()
+			reply["error"], reply["outcome"] = err.Error(), "not-applied"
 			if errors.Is(err, parley.ErrUnknownOutcome) {
 				reply["outcome"] = "unknown"
-			} else if req.Op == "put" || req.Op == "delete" {
-				reply["outcome"] = "not-applied"
+			}
+			if failure := new(parley.Error); errors.As(err, &failure) {
+				reply["type"] = failure.Type
 			}
 		}
 		a.print(reply)
@@ -88,6 +95,13 @@ func (a *adapter) handle(ctx context.Context, req request) (object, error) {
 	switch req.Op {
 	case "bind":
 		return a.bind(ctx, req)
+	case "typed":
+		type typed struct{ DB struct{ MaxSize int } }
+		binding, err := parley.Bind(ctx, a.client, parley.App[typed]{Name: req.Application, Profiles: req.Profiles})
+		if err != nil {
+			return nil, err
+		}
+		return object{"max_size": binding.Get().DB.MaxSize}, binding.Close()
 	case "current":
 		return object{"values": a.binding.Get()}, nil
 	case "health":
@@ -108,6 +122,9 @@ func (a *adapter) handle(ctx context.Context, req request) (object, error) {
 		}
 		if req.Lock != "" {
 			conditions = append(conditions, parley.FencedBy(a.locks[req.Lock]))
+		}
+		if term, ok := a.terms.Load(req.Term); ok {
+			conditions = append(conditions, parley.FencedBy(term.(*parley.Lock)))
 		}
 		revision, err := a.client.Put(ctx, req.Key, []byte(req.Value), conditions...)
 		return object{"revision": revision}, err
@@ -131,7 +148,7 @@ func (a *adapter) handle(ctx context.Context, req request) (object, error) {
 	case "unlock":
 		return nil, a.locks[req.Name].Unlock(ctx)
 	}
-	return nil, fmt.Errorf("unknown operation %q", req.Op)
+	return a.coordinate(ctx, req)
 }
 
 func (a *adapter) bind(ctx context.Context, req request) (object, error) {
