@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 public record OutgoingSettings(Optional<OutgoingProxy> proxy, TrustedCas cas) {
     static OutgoingSettings from(ConfigSources sources) {
         List<ProxyBypass> exceptions = sources.list(Setting.OUTGOING_NO_PROXY).stream()
-                .flatMap(items -> Stream.of(items.split("[,\\s]+")))
+                .flatMap(items -> Stream.of(items.split("[,;|\"'\\s]+")))
                 .filter(item -> !item.isEmpty())
                 .map(item -> ProxyBypass.parse(item)
                         .orElseThrow(() -> invalid(sources, Setting.OUTGOING_NO_PROXY, ", was " + item)))

@@ -26,8 +26,8 @@ final class OutgoingSettingsTest {
                         .proxy());
         OutgoingSettings settings = of(Map.of(
                 "PARLEY_OUTGOING_PROXY", "http://u:hunter2@gate:3128/\r\n",
-                "PARLEY_OUTGOING_NO_PROXY", "localhost, .svc 10.0.0.0/8,,"));
-        assertEquals(3, settings.proxy().orElseThrow().exceptions().size());
+                "PARLEY_OUTGOING_NO_PROXY", "\"localhost, .svc 10.0.0.0/8,,10.*;<local>|*.corp\""));
+        assertEquals(6, settings.proxy().orElseThrow().exceptions().size());
         assertEquals(
                 "the proxy gate:3128 (outgoing.proxy)",
                 settings.proxy().orElseThrow().toString());
@@ -40,7 +40,7 @@ final class OutgoingSettingsTest {
             outgoing.proxy     | http://u:hunter2@gate:99999   | must be a URL
             outgoing.proxy     | http://u:hunter2              | must be a URL
             outgoing.proxy     | http://gate/proxy.pac         | must be a URL
-            outgoing.no-proxy  | localhost,10.*                | was 10.*
+            outgoing.no-proxy  | localhost,10.0.0.0/33         | was 10.0.0.0/33
             outgoing.ca-file   | missing.pem                   | missing.pem does not exist
             prometheus.ca-file | missing.pem                   | missing.pem does not exist
             prometheus.ca-file | pom.xml                       | has no certificate
