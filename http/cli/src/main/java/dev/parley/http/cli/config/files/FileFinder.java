@@ -165,7 +165,8 @@ final class FileFinder {
     private void add(String name, Path file, String stem, FileFormat format, FileScope scope) throws IOException {
         Path absolute = file.toAbsolutePath().normalize();
         if (!files.containsKey(absolute) && !name.equals(ExportManifest.NAME)) {
-            files.put(absolute, new ConfigFile(name, file, stem, format, scope, loader.read(name, file), false));
+            var loaded = new ConfigFile(name, file, stem, format, scope, loader.read(name, file), false);
+            files.put(absolute, NacosLists.named(loaded, warnings));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.parley.http.cli.moving.consul;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.kv.InputFile;
 import dev.parley.http.cli.moving.consul.KeyCopier.Write;
 import dev.parley.http.cli.shared.client.AskingCommand;
@@ -15,6 +16,7 @@ import java.io.InputStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,13 +53,39 @@ public final class ImportConsulCommand extends AskingCommand {
                     + " as files for parley config apply.")
     Optional<Path> directory = Optional.empty();
 
+    @Option(
+            names = "--profile-separator",
+            paramLabel = "<text>",
+            description =
+                    "With --to-files, what separates an application from a profile, such as - or /. Commas and colons always do.")
+    Optional<String> separator = Optional.empty();
+
+    @Option(
+            names = "--profiles",
+            split = ",",
+            paramLabel = "<profile>",
+            description =
+                    "The comma-separated profiles that may follow --profile-separator. Default: guessed from the keys.")
+    List<String> profiles = new ArrayList<>();
+
+    @Option(
+            names = "--data-key",
+            paramLabel = "<name>",
+            description =
+                    "With --to-files, the key that holds a YAML or properties document. May be repeated. Default: data.")
+    List<String> dataKeys = new ArrayList<>();
+
+    @Option(
+            names = "--default-context",
+            paramLabel = "<name>",
+            description = "With --to-files, the folder that all applications read. Default: application.")
+    Optional<String> defaultContext = Optional.empty();
+
     private final ObjectNode result = Endpoint.JSON.createObjectNode();
 
     @Override
     public void run() {
-        if (directory.isPresent() && replace) {
-            throw usageError("--replace cannot be combined with --to-files");
-        }
+        checkOptions();
         // As consul kv export does, since Consul's keys never begin with a slash.
         String selected =
                 prefix.orElse(directory.isPresent() ? SPRING_PREFIX : "").replaceFirst("^/", "");
@@ -74,9 +102,33 @@ public final class ImportConsulCommand extends AskingCommand {
                             + "; check the prefix, and that Consul's token may read it");
         }
         if (directory.isPresent()) {
-            writeFiles(directory.get(), SpringConsulFiles.of(entries, selected, warning -> warn(result, warning)));
+            var layout = new SpringConsulLayout(
+                    selected,
+                    separator,
+                    profiles,
+                    dataKeys.isEmpty() ? List.of(SpringConsulLayout.DATA_KEY) : dataKeys,
+                    defaultContext.orElse(LayerNames.SHARED));
+            writeFiles(directory.get(), SpringConsulFiles.of(entries, layout, warning -> warn(result, warning)));
         } else {
             copyKeys(entries, all.size() - entries.size());
+        }
+    }
+
+    private void checkOptions() {
+        if (directory.isPresent() && replace) {
+            throw usageError("--replace cannot be combined with --to-files");
+        }
+        if (directory.isEmpty() && (separator.isPresent() || !dataKeys.isEmpty() || defaultContext.isPresent())) {
+            throw usageError("--profile-separator, --data-key and --default-context need --to-files");
+        }
+        if (separator.filter(text -> !text.matches("/|[^/]+")).isPresent()) {
+            throw usageError("--profile-separator must be one slash, or other characters than slashes");
+        }
+        if (!profiles.isEmpty() && separator.isEmpty()) {
+            throw usageError("--profiles needs --profile-separator");
+        }
+        if (!profiles.stream().allMatch(LayerNames::isProfile)) {
+            throw usageError("each of --profiles must be " + LayerNames.RULE);
         }
     }
 

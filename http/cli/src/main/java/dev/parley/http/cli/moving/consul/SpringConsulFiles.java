@@ -1,5 +1,7 @@
 package dev.parley.http.cli.moving.consul;
 
+import static dev.parley.http.cli.moving.consul.ConsulDocuments.PROPERTIES_FILE;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.parley.http.appconfig.LayerNames;
@@ -21,45 +23,41 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Turns the keys that Spring Cloud Consul reads into files for {@code parley config apply --folders app/profile}. Does no I/O.
  *
- * <p>Spring's client is told how the keys are laid out, and applications that share a Consul may differ in that. The layout is therefore
+ * <p>Spring's client is told how the keys are formatted, and applications that share a Consul may differ in that. The format is therefore
  * recognized for each folder: {@code orders,prod/db/pool} is a property, {@code orders,prod/data} may hold a whole YAML or properties
  * document, and {@code orders-prod.yml} is a file already.
  */
 final class SpringConsulFiles {
-    /** The separator before the profile is a comma by default, and Spring's manual also shows two colons. */
-    private static final Pattern IN_FOLDER = Pattern.compile("([^/,:]+)(?:(?:,|::)([^/]+))?/(.+)", Pattern.DOTALL);
-
-    private static final String DOCUMENT_KEY = "data";
-    private static final Pattern YAML_LINE = Pattern.compile("---.*|\\{.*|[^:=]+:(\\s.*)?");
-    private static final Pattern PROPERTY_LINE = Pattern.compile("[^:=]+=.*");
-    private static final String PROPERTIES_FILE = "application.properties";
-
+    private final SpringConsulLayout layout;
     private final Consumer<String> warnings;
     private final SortedMap<String, String> files = new TreeMap<>();
+
+    /** The entries of each layer by the names of their properties. */
+    private final Map<String, Map<String, ConsulEntry>> folders = new TreeMap<>();
 
     /** The values of each layer by their names. */
     private final Map<String, Map<String, JsonNode>> layers = new TreeMap<>();
 
     private final List<ConsulEntry> skipped = new ArrayList<>();
 
-    private SpringConsulFiles(Consumer<String> warnings) {
+    private SpringConsulFiles(SpringConsulLayout layout, Consumer<String> warnings) {
+        this.layout = layout;
         this.warnings = warnings;
     }
 
     /**
-     * @param prefix the folder that contains all entries, with its slash; empty for the root
      * @return the contents of the files by their relative paths
      * @throws ConfigException when an entry cannot be used
      */
-    static SortedMap<String, String> of(List<ConsulEntry> entries, String prefix, Consumer<String> warnings) {
-        return new SpringConsulFiles(warnings).convert(entries, prefix);
+    static SortedMap<String, String> of(
+            List<ConsulEntry> entries, SpringConsulLayout layout, Consumer<String> warnings) {
+        return new SpringConsulFiles(ConsulLayoutCheck.checked(layout, entries, warnings), warnings).convert(entries);
     }
 
     /** The options with which {@code parley config apply} reads these files, each after a space. */
@@ -80,32 +78,9 @@ final class SpringConsulFiles {
                 : folders;
     }
 
-    private SortedMap<String, String> convert(List<ConsulEntry> entries, String prefix) {
-        Map<String, Map<String, ConsulEntry>> folders = new TreeMap<>();
+    private SortedMap<String, String> convert(List<ConsulEntry> entries) {
         for (ConsulEntry entry : entries) {
-            String path = entry.key().substring(prefix.length());
-            Matcher parts = IN_FOLDER.matcher(path);
-            if (parts.matches() && !path.endsWith("/")) {
-                String profile = Optional.ofNullable(parts.group(2)).orElse(LayerNames.BASE);
-                if (!LayerNames.isApplication(parts.group(1))
-                        || parts.group(2) != null && !LayerNames.isProfile(profile)) {
-                    throw error(entry, "the names of an application and a profile must be " + LayerNames.RULE);
-                }
-                ConsulEntry other = folders.computeIfAbsent(
-                                LayerNames.prefix(parts.group(1), profile), layer -> new TreeMap<>())
-                        .put(parts.group(3).replace('/', '.'), entry);
-                if (other != null) {
-                    warnings.accept(ConsulEntry.quoted(other.key()) + " is left out, because "
-                            + ConsulEntry.quoted(entry.key()) + " sets the same property");
-                }
-            } else if (LayerNames.isApplication(path)
-                    && FileFormat.ofExtension(path)
-                            .filter(FileFormat::hasProfileDocuments)
-                            .isPresent()) {
-                files.put(path, text(entry));
-            } else {
-                skipped.add(entry);
-            }
+            layout.place(entry).ifPresentOrElse(this::addToFolder, () -> addFile(entry));
         }
         folders.forEach(this::addLayer);
         keepPrecedence();
@@ -115,39 +90,66 @@ final class SpringConsulFiles {
         return files;
     }
 
+    private void addFile(ConsulEntry entry) {
+        layout.fileOf(entry.key().substring(layout.prefix().length()))
+                .filter(LayerNames::isApplication)
+                .filter(name -> FileFormat.ofExtension(name)
+                        .filter(FileFormat::hasProfileDocuments)
+                        .isPresent())
+                .ifPresentOrElse(name -> files.put(name, text(entry)), () -> skipped.add(entry));
+    }
+
+    private void addToFolder(SpringConsulLayout.Placed placed) {
+        ConsulEntry entry = placed.entry();
+        Optional<String> application = layout.applicationOf(placed.context());
+        if (application.isEmpty()) {
+            skipped.add(entry);
+            return;
+        }
+        if (!LayerNames.isApplication(application.get())
+                || !placed.profile().map(LayerNames::isProfile).orElse(true)) {
+            throw error(
+                    entry,
+                    "the names of an application and a profile must be " + LayerNames.RULE
+                            + "; name any other character between them with --profile-separator");
+        }
+        String layer = LayerNames.prefix(application.get(), placed.profile().orElse(LayerNames.BASE));
+        ConsulEntry other = folders.computeIfAbsent(layer, unused -> new TreeMap<>())
+                .put(placed.name().replace('/', '.'), entry);
+        if (other != null) {
+            warnings.accept(ConsulEntry.quoted(other.key()) + " is left out, because " + ConsulEntry.quoted(entry.key())
+                    + " sets the same property");
+        }
+    }
+
     private void addLayer(String layer, Map<String, ConsulEntry> byName) {
-        ConsulEntry document = byName.get(DOCUMENT_KEY);
-        Optional<String> file = Optional.ofNullable(document).flatMap(entry -> documentFile(text(entry)));
+        List<ConsulEntry> documents = layout.dataKeys().stream()
+                .distinct()
+                .flatMap(key -> Stream.ofNullable(byName.get(key.replace('/', '.'))))
+                .filter(entry -> ConsulDocuments.fileFor(entry).isPresent())
+                .toList();
+        if (documents.size() > 1) {
+            throw new ConfigException(ConsulEntry.summary(documents) + " would fill " + layer
+                    + ", but an application reads only one data key; remove the others");
+        }
         Map<String, JsonNode> values = new TreeMap<>();
         layers.put(layer, values);
-        if (document == null || file.isEmpty()) {
+        if (documents.isEmpty()) {
             byName.forEach((name, entry) -> values.put(name, TextNode.valueOf(text(entry))));
             addProperties(layer, values);
             return;
         }
+        ConsulEntry document = documents.getFirst();
+        String file = ConsulDocuments.fileFor(document).orElseThrow();
         byName.values().stream().filter(entry -> !entry.equals(document)).forEach(skipped::add);
-        files.put(layer + file.get(), text(document));
+        files.put(layer + file, text(document));
         try {
-            FileLayers.below(layer, new ConfigFile(file.get(), document.value()), warning -> {})
+            FileLayers.below(layer, new ConfigFile(file, document.value()), warning -> {})
                     .entries()
                     .forEach((path, value) -> values.put(PropertyNames.of(path), value));
         } catch (ConfigException unusable) {
             warnings.accept(layer + unusable.getMessage());
         }
-    }
-
-    /** The name for a file with this content; empty if the text is an ordinary value. */
-    private static Optional<String> documentFile(String text) {
-        String first = text.replace("\ufeff", "")
-                .lines()
-                .map(String::strip)
-                .filter(line -> !line.isEmpty() && !line.startsWith("#") && !line.startsWith("!"))
-                .findFirst()
-                .orElse("");
-        if (YAML_LINE.matcher(first).matches()) {
-            return Optional.of("application.yml");
-        }
-        return PROPERTY_LINE.matcher(first).matches() ? Optional.of(PROPERTIES_FILE) : Optional.empty();
     }
 
     private void addProperties(String layer, Map<String, JsonNode> values) {

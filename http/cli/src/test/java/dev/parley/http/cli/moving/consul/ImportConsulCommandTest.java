@@ -19,10 +19,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ImportConsulCommandTest {
     private static TestServer server;
@@ -192,5 +200,82 @@ final class ImportConsulCommandTest {
                 "web-prod.yml\n",
                 run("import consul --prefix /git --to-files " + directory).output());
         assertEquals("a: 1", Files.readString(directory.resolve("web-prod.yml")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            orders/prod/data     | --profile-separator /                       | orders/prod
+            orders/eu/data       | --profile-separator /                       | orders/eu
+            orders/prod          | --profile-separator /                       | orders/prod
+            shop-api-prod/data   | --profile-separator -                       | shop-api/prod
+            shop-api/data        | --profile-separator -                       | shop-api/_base
+            shop-prod-eu/data    | --profile-separator - --profiles eu,prod-eu | shop/prod-eu
+            shop@eu/data         | --profile-separator @                       | shop/eu
+            shop:dev/settings    | --data-key data --data-key settings         | shop/dev
+            apps::dev/data       | --default-context apps                      | application/dev
+            """)
+    void springsOptionsSelectTheLayerOfADocument(String key, String options, String layer) {
+        add("config/" + key, "\ufeff# The database\r\ndb:\r\n  pool: 1\r\n");
+        assertEquals(
+                layer + "/application.yml\n",
+                run("import consul " + options + " --to-files " + directory).output());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            shop-prod/data       | a: 1  | --profile-separator - --profiles prod
+            application_eu/pool  | 1     | --profile-separator _ --profiles eu
+            shop/prod/db/pool    | 1     | --profile-separator / --profiles prod
+            shop/settings        | a.b=1 | --data-key "settings"
+            prod/shop/data       | a: 1  | --prefix config/prod/
+            """)
+    void aSuspectedLayoutIsNamed(String key, String value, String advice) {
+        add("config/" + key, value);
+        run("import consul --to-files " + directory).assertFails(ExitCode.OK, advice);
+    }
+
+    @Test
+    void theDocumentOfAnEnvironmentStaysOutOfTheBaseLayer() {
+        add("config/orders/dev/data", "password=a");
+        add("config/orders/prod/data", "password=b");
+        Path files = directory.resolve("files");
+        String command = "import consul --to-files " + files;
+        run(command).assertFails(ExitCode.USAGE, "--profile-separator / --profiles dev,prod");
+        run(command + " --profile-separator / --profiles dev,prd")
+                .assertFails(ExitCode.USAGE, "add prod to --profiles");
+        assertFalse(Files.exists(files));
+        assertEquals(
+                "orders/_base/application.properties\n",
+                run(command + " --profile-separator ,").output());
+    }
+
+    @Test
+    void ordinaryValuesRaiseNoSuspicion() {
+        add("config/shop/ca", "-----BEGIN CERTIFICATE-----\nAAAA\n");
+        add("config/shop/test", "true");
+        add("config/shop-api/ldap/base", "dc=example,dc=org");
+        add("config/shop-api/db/url", "jdbc:mysql://db/shop?ssl=true");
+        assertFalse(run("import consul --json --to-files " + directory).output().contains("warning"));
+    }
+
+    @Test
+    void everySeparatorGivesTheFilesThatTheCommaGives() {
+        Random random = new Random(1);
+        List<String> profiles = List.of("prod", "eu", "eu-prod", "v1.2");
+        List<String> keys = IntStream.range(0, 100)
+                .mapToObj(n -> "config/"
+                        + List.of("application", "shop", "shop-api", "a.b_c").get(random.nextInt(4))
+                        + (random.nextBoolean() ? "" : "," + profiles.get(random.nextInt(4)))
+                        + "/db".repeat(random.nextInt(3)) + "/key" + n)
+                .toList();
+        Function<String, Map<String, String>> filesWith = separator -> SpringConsulFiles.of(
+                keys.stream()
+                        .map(key -> new ConsulEntry(1, key.replace(",", separator), key.getBytes(UTF_8), false))
+                        .toList(),
+                new SpringConsulLayout("config/", Optional.of(separator), profiles, List.of("data"), "application"),
+                Assertions::fail);
+        for (String separator : List.of("/", "-", "--", "_", ".", ":", "::", "@")) {
+            assertEquals(filesWith.apply(","), filesWith.apply(separator), separator);
+        }
     }
 }

@@ -73,7 +73,9 @@ final class JsonFile {
             return List.of();
         }
         if (first != JsonToken.START_OBJECT) {
-            throw diagnostics.error(parser.currentLocation().getLineNr(), FileFormat.NO_MAPPING);
+            throw diagnostics.error(
+                    parser.currentLocation().getLineNr(),
+                    FileFormat.NO_MAPPING + "; give the value a name, as in {\"items\": [1, 2]}");
         }
         ObjectNode document = JSON.readTree(parser);
         if (parser.nextToken() != null) {
