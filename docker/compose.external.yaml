@@ -32,6 +32,11 @@ x-environment: &environment
   PARLEY_ZOOKEEPER_CONNECT: zk1:2181,zk2:2181,zk3:2181/parley
   PARLEY_HTTP_ALLOW_PLAINTEXT: "true" # the network is private to these containers
   PARLEY_JAVA_OPTIONS: ${PARLEY_JAVA_OPTIONS:-}
+  # When its node fails, the chat page calls another one at the address in the label browser-url.
+  PARLEY_CORS_ORIGINS: >-
+    http://127.0.0.1:${PARLEY_PORT_1:-7071}, http://localhost:${PARLEY_PORT_1:-7071},
+    http://127.0.0.1:${PARLEY_PORT_2:-7072}, http://localhost:${PARLEY_PORT_2:-7072},
+    http://127.0.0.1:${PARLEY_PORT_3:-7073}, http://localhost:${PARLEY_PORT_3:-7073}
 
 services:
   zk1:
@@ -65,6 +70,7 @@ services:
       <<: *environment
       PARLEY_NODE_ID: n1
       PARLEY_HTTP_ADVERTISE_URL: http://n1:7070
+      PARLEY_NODE_LABELS: browser-url=http://127.0.0.1:${PARLEY_PORT_1:-7071}
     ports: ["127.0.0.1:${PARLEY_PORT_1:-7071}:7070"]
     volumes: [n1:/var/lib/parley]
 
@@ -75,6 +81,7 @@ services:
       <<: *environment
       PARLEY_NODE_ID: n2
       PARLEY_HTTP_ADVERTISE_URL: http://n2:7070
+      PARLEY_NODE_LABELS: browser-url=http://127.0.0.1:${PARLEY_PORT_2:-7072}
     ports: ["127.0.0.1:${PARLEY_PORT_2:-7072}:7070"]
     volumes: [n2:/var/lib/parley]
 
@@ -85,6 +92,7 @@ services:
       <<: *environment
       PARLEY_NODE_ID: n3
       PARLEY_HTTP_ADVERTISE_URL: http://n3:7070
+      PARLEY_NODE_LABELS: browser-url=http://127.0.0.1:${PARLEY_PORT_3:-7073}
     ports: ["127.0.0.1:${PARLEY_PORT_3:-7073}:7070"]
     volumes: [n3:/var/lib/parley]
 

@@ -19,6 +19,13 @@ x-environment: &environment
   PARLEY_CLUSTER_VOTERS: 5 # every node is a voter, in a cluster of three or five
   PARLEY_HTTP_ALLOW_PLAINTEXT: "true" # the network is private to these containers
   PARLEY_JAVA_OPTIONS: ${PARLEY_JAVA_OPTIONS:-}
+  # When its node fails, the chat page calls another one at the address in the label browser-url.
+  PARLEY_CORS_ORIGINS: >-
+    http://127.0.0.1:${PARLEY_PORT_1:-7071}, http://localhost:${PARLEY_PORT_1:-7071},
+    http://127.0.0.1:${PARLEY_PORT_2:-7072}, http://localhost:${PARLEY_PORT_2:-7072},
+    http://127.0.0.1:${PARLEY_PORT_3:-7073}, http://localhost:${PARLEY_PORT_3:-7073},
+    http://127.0.0.1:${PARLEY_PORT_4:-7074}, http://localhost:${PARLEY_PORT_4:-7074},
+    http://127.0.0.1:${PARLEY_PORT_5:-7075}, http://localhost:${PARLEY_PORT_5:-7075}
 
 x-founder: &founder
   <<: *environment
@@ -38,6 +45,7 @@ services:
       PARLEY_NODE_ID: n1
       PARLEY_ZOOKEEPER_EMBEDDED_SERVER_ID: 1
       PARLEY_HTTP_ADVERTISE_URL: http://n1:7070
+      PARLEY_NODE_LABELS: browser-url=http://127.0.0.1:${PARLEY_PORT_1:-7071}
     ports: ["127.0.0.1:${PARLEY_PORT_1:-7071}:7070"]
     volumes: [n1:/var/lib/parley]
 
@@ -49,6 +57,7 @@ services:
       PARLEY_NODE_ID: n2
       PARLEY_ZOOKEEPER_EMBEDDED_SERVER_ID: 2
       PARLEY_HTTP_ADVERTISE_URL: http://n2:7070
+      PARLEY_NODE_LABELS: browser-url=http://127.0.0.1:${PARLEY_PORT_2:-7072}
     ports: ["127.0.0.1:${PARLEY_PORT_2:-7072}:7070"]
     volumes: [n2:/var/lib/parley]
 
@@ -60,6 +69,7 @@ services:
       PARLEY_NODE_ID: n3
       PARLEY_ZOOKEEPER_EMBEDDED_SERVER_ID: 3
       PARLEY_HTTP_ADVERTISE_URL: http://n3:7070
+      PARLEY_NODE_LABELS: browser-url=http://127.0.0.1:${PARLEY_PORT_3:-7073}
     ports: ["127.0.0.1:${PARLEY_PORT_3:-7073}:7070"]
     volumes: [n3:/var/lib/parley]
 
@@ -71,6 +81,7 @@ services:
       <<: *joiner
       PARLEY_NODE_ID: n4
       PARLEY_HTTP_ADVERTISE_URL: http://n4:7070
+      PARLEY_NODE_LABELS: browser-url=http://127.0.0.1:${PARLEY_PORT_4:-7074}
     ports: ["127.0.0.1:${PARLEY_PORT_4:-7074}:7070"]
     volumes: [n4:/var/lib/parley]
 
@@ -82,6 +93,7 @@ services:
       <<: *joiner
       PARLEY_NODE_ID: n5
       PARLEY_HTTP_ADVERTISE_URL: http://n5:7070
+      PARLEY_NODE_LABELS: browser-url=http://127.0.0.1:${PARLEY_PORT_5:-7075}
     ports: ["127.0.0.1:${PARLEY_PORT_5:-7075}:7070"]
     volumes: [n5:/var/lib/parley]
 

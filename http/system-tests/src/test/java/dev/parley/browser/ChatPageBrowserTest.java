@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import dev.parley.fixture.Chromium;
 import dev.parley.fixture.KvClient;
@@ -41,6 +43,15 @@ final class ChatPageBrowserTest {
         Page page = chromium.open();
         page.navigate("http://127.0.0.1:" + (port + node) + "/chat");
         return page;
+    }
+
+    /** Shows the members as in containers: only their labels have addresses that this browser can use. */
+    private static void moveUrlsIntoLabels(Route route) {
+        APIResponse response = route.fetch();
+        String members = response.text()
+                .replaceAll(
+                        "\"url\":(\"[^\"]+\")(.*?\"labels\":\\{)", "\"url\":\"about:internal\"$2\"browser-url\":$1");
+        route.fulfill(new Route.FulfillOptions().setResponse(response).setBody(members));
     }
 
     /** By keyboard alone. */
@@ -99,6 +110,10 @@ final class ChatPageBrowserTest {
 
             Page orphan = pages.get(2);
             assertThat(orphan.getByRole(AriaRole.STATUS)).hasText("Connected to n3");
+            Page outside = browse(2);
+            outside.route(Pattern.compile(":" + (port + 2) + "/v1/members"), ChatPageBrowserTest::moveUrlsIntoLabels);
+            enter(outside, "di");
+            assertThat(outside.getByRole(AriaRole.STATUS)).hasText("Connected to n3");
             cluster.children().flatMap(Optional::stream).toList().get(2).destroyForcibly();
             for (int i = 0; i < 10; i++) {
                 String text = names.get(i % 2) + " goes on " + i;
@@ -109,6 +124,7 @@ final class ChatPageBrowserTest {
             }
             assertThat(orphan.getByRole(AriaRole.STATUS)).hasText(Pattern.compile("Connected to n[12]"));
             awaitShown(orphan, texts);
+            awaitShown(outside, texts);
             say(orphan, "cy is back");
             texts.add("cy is back");
             pages.forEach(page -> awaitShown(page, texts));
