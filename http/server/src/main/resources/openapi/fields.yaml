@@ -17,6 +17,7 @@ common:
   disk: Present while the node's disk is nearly full
   effect: In a dry run, how the change would affect applications
   obstacles: In a dry run, what currently prevents the caller from making the change
+  overridden: In a plan or a dry run, the obstacles that a rollback passes with the incident permission
   emergency: The reason for overriding protections and freezes
   emergency_by: The user who declared the emergency
   stages: The default stages for a review or a roll-out that names none
@@ -630,7 +631,7 @@ schemas:
     paths: The first 20 of its paths that the caller may read
     action: abort, if a rollback aborts the roll-out, or else keep
   ChangeWarning:
-    type: empties-layer, deletes-secret, earlier-secret, other-spelling, unknown-profile, unknown-path, missing-slash, skipped-secret, stays-different, not-restored, left-behind or partly-readable
+    type: empties-layer, deletes-secret, earlier-secret, other-spelling, unknown-profile, unknown-path, missing-slash, skipped-secret, stays-different, not-restored, partly-restored, left-behind or partly-readable
     message: A sentence for people, which names paths but no values
   ConfigDifference:
     path: The path of the entry
@@ -1139,7 +1140,10 @@ schemas:
     method: The HTTP method
     route: The route, or the name of an etcd API method
     objects: Up to 10 permissions that the request needed, such as write key orders/7
-    more: True if the request needed more permissions than are listed
+    more: True if the request needed more permissions than objects lists
+    more_objects: The further permissions, up to a few hundred; missing from the entries of version 1.1 and earlier
+    omitted_within: If even more_objects is incomplete, the first few hundred layers or folders of the other names, written as permissions
+    possible_match: True if the entry lacks the text of the search, which may occur in a name that the entry does not list
     status: The status of the response, or 499 if the client did not wait for it
     revision: The revision that the response reflects, or 0
     request_id: The id of the request

@@ -40,8 +40,10 @@ export function open({ root, params, signal, go }) {
       const nodes = members.map(({ id }) => id);
       filters.offer(nodes, query.get('node'));
       const wanted = { user: query.get('user'), text: query.get('text'), refused: query.has('refused'), fold: !query.has('every'), until: query.get('until'), limit: PAGE };
-      const log = mergedLog(query.has('node') ? [query.get('node')] : nodes,
-        (node, before) => get(at('/v1/members', node, 'audit'), { ...wanted, before }, stopped));
+      const log = mergedLog(query.has('node') ? [query.get('node')] : nodes, async (node, before) => {
+        const page = await get(at('/v1/members', node, 'audit'), { ...wanted, before }, stopped);
+        return { ...page, entries: page.entries.filter((entry) => !(entry.possible_match && query.has('certain'))) };
+      });
       await showPage(log, stopped, () => search(query), true);
     } catch (problem) {
       if (!stopped.aborted) fill(place, failure(problem, () => search(query)));
@@ -84,20 +86,23 @@ function filterForm(submit) {
   const until = h('input', { type: 'datetime-local', step: 1, max: '9999-12-31T23:59' });
   const refused = h('input', { type: 'checkbox' });
   const every = h('input', { type: 'checkbox' });
+  const certain = h('input', { type: 'checkbox' });
   function onsubmit(event) {
     event.preventDefault();
     // The chosen second is included up to its last millisecond.
     const end = until.value && new Date(new Date(until.value).getTime() + 999).toISOString();
-    submit({ user: user.value.trim(), text: text.value.trim(), node: node.value, until: end, refused: refused.checked, every: every.checked });
+    submit({ user: user.value.trim(), text: text.value.trim(), node: node.value, until: end, refused: refused.checked, every: every.checked, certain: certain.checked });
   }
   return {
     node: h('form.search', { role: 'search', 'aria-label': 'Audit log', onsubmit }, field('User', user), field('Containing', text), field('Node', node), field('Up to', until),
-      h('label.tick', refused, 'Refused only'), h('label.tick', every, 'List every read'), h('button.button.primary', 'Search')),
+      h('label.tick', refused, 'Refused only'), h('label.tick', every, 'List every read'), h('label.tick', certain, 'Hide possible matches'),
+      h('button.button.primary', 'Search')),
     show(query) {
       user.value = query.get('user') ?? '';
       text.value = query.get('text') ?? '';
       refused.checked = query.has('refused');
       every.checked = query.has('every');
+      certain.checked = query.has('certain');
       const end = new Date(query.get('until') ?? NaN);
       until.value = end.getTime() ? new Date(end - end.getTimezoneOffset() * 60_000).toISOString().slice(0, 19) : '';
     },

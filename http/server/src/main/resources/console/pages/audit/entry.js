@@ -23,9 +23,10 @@ export function resultOf({ status, outcome }) {
 export function actionOf(entry) {
   if (entry.dropped) return `The node could not record ${count(entry.dropped, 'request')}.`;
   if (entry.event) return h('div', linkedEvent(entry.sentence));
-  const { method, route, status, objects, more, outcome, repeats, comment } = entry;
+  const { method, route, status, objects, more, outcome, repeats, comment, possible_match: isPossible } = entry;
   return [
     h('div', linked(entry), repeats && [' ', badge(`${number(repeats)} times`)]),
+    isPossible && h('div', badge('Possible match', 'warn'), h('span.soft', ' The entry does not list all names of this request.')),
     comment && h('div', `Comment: ${comment}`),
     outcome === 'refused' && status !== 409 && objects.length > 0 && h('div.soft', `Permissions checked: ${objects.join(', ')}${more ? ' and others' : ''}`),
     h('div.soft.mono', { title: `Request ID ${entry.request_id}` }, `${method} ${route} ${status}`),

@@ -1,7 +1,6 @@
 package dev.parley.http.audit;
 
 import dev.parley.http.message.JsonWriter;
-import java.util.List;
 import java.util.Optional;
 
 /** What a line of the audit log tells. */
@@ -61,8 +60,6 @@ public sealed interface AuditEntry {
      * @param user empty when nobody has said who asks
      * @param address of the client, or of the proxy before it
      * @param route as the reference writes it; empty when the path leads nowhere
-     * @param objects what it was about, as permissions are written: {@code write key orders/7}
-     * @param isCut whether it was about more than these
      * @param status 499 when the client did not wait for the answer
      * @param revision that the answer reflects; 0 when it names none
      * @param comment the reason that the client gave for a write; may be empty
@@ -74,8 +71,7 @@ public sealed interface AuditEntry {
             String address,
             String method,
             String route,
-            List<String> objects,
-            boolean isCut,
+            AuditObjects objects,
             int status,
             long revision,
             String requestId,
@@ -83,18 +79,11 @@ public sealed interface AuditEntry {
             AuditOutcome outcome,
             String sentence)
             implements AuditEntry {
-        public Answered {
-            objects = List.copyOf(objects);
-        }
-
         /** Roughly what the entry takes in memory while it waits to be written. */
         long bytes() {
             long bytes = 300 + 2L * (user.length() + method.length() + requestId.length() + comment.length());
             bytes += 48 + 2L * sentence.length();
-            for (String object : objects) {
-                bytes += 48 + 2L * object.length();
-            }
-            return bytes;
+            return bytes + objects.heapBytes();
         }
 
         /** Whether the node turned the request away, as it does for anybody who lacks a permission or arrives while it is overloaded. */
@@ -105,17 +94,8 @@ public sealed interface AuditEntry {
         @Override
         public void writeTo(JsonWriter json) {
             json.name("user").text(user).name("address").text(address);
-            json.name("method")
-                    .text(method)
-                    .name("route")
-                    .text(route)
-                    .name("objects")
-                    .array();
-            objects.forEach(json::text);
-            json.endArray();
-            if (isCut) {
-                json.name("more").bool(true);
-            }
+            json.name("method").text(method).name("route").text(route);
+            objects.writeTo(json);
             json.name("status").number(status).name("revision").number(revision);
             json.name("request_id").text(requestId);
             if (!comment.isEmpty()) {

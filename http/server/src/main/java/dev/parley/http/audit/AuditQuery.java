@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -28,21 +29,68 @@ public record AuditQuery(
         Optional<AuditPage.Cursor> before,
         int limit) {
 
-    boolean selects(JsonNode line) {
+    /** A sentence always has these numbers, so omitted names cannot hide them. */
+    private static final Pattern NUMBERED = Pattern.compile("(?i)(review|roll-out) \\d+");
+
+    private static final Pattern SHORTENED_LIST = Pattern.compile(" and \\d+ more");
+    private static final Pattern PERMISSION_FOR_PREFIX = Pattern.compile("\\w+ (\\w+ .*)\\*");
+
+    enum Match {
+        NONE,
+        /** The text may occur in a name that the entry does not list. */
+        POSSIBLE,
+        CERTAIN
+    }
+
+    Match match(JsonNode line) {
         if (until.isPresent() && Instant.parse(line.path("time").asText()).isAfter(until.get())) {
-            return false;
+            return Match.NONE;
         }
         if (line.has("dropped")) {
-            return true; // any of the lost entries might have matched
+            return Match.CERTAIN; // any of the lost entries might have matched
         }
+        if (!passesFilters(line)) {
+            return Match.NONE;
+        }
+        if (mentionsText(line)) {
+            return Match.CERTAIN;
+        }
+        return (omitsNames(line) && !NUMBERED.matcher(text).matches()) || hasPrefixOfText(line)
+                ? Match.POSSIBLE
+                : Match.NONE;
+    }
+
+    private boolean passesFilters(JsonNode line) {
         int status = line.path("status").asInt();
         return (line.has("status") || line.has("event"))
                 && (!onlyRefused
                         || status == 401
                         || status == 403
                         || line.path("outcome").asText().equals(AuditOutcome.REFUSED.text()))
-                && user.map(line.path("user").asText()::equals).orElse(true)
-                && mentionsText(line);
+                && user.map(line.path("user").asText()::equals).orElse(true);
+    }
+
+    /** Versions up to 1.1 kept only ten objects. A request that fails, often at its first path, may have the others only in its sentence. */
+    private static boolean omitsNames(JsonNode line) {
+        return line.has(AuditObjects.OMITTED_WITHIN)
+                || (line.has("more") && !line.has(AuditObjects.MORE))
+                || (line.path("status").asInt() >= 400
+                        && SHORTENED_LIST
+                                .matcher(line.path("sentence").asText())
+                                .find());
+    }
+
+    /** A service opens all secrets of a layer, so a search for "secret shop/prod/password" must find "read secret shop/prod/*". */
+    private boolean hasPrefixOfText(JsonNode line) {
+        return text.contains(" ")
+                && objectsOf(line)
+                        .map(object -> PERMISSION_FOR_PREFIX.matcher(object.asText()))
+                        .anyMatch(prefix -> prefix.matches() && normalized(text).contains(normalized(prefix.group(1))));
+    }
+
+    private static Stream<JsonNode> objectsOf(JsonNode line) {
+        return Stream.of("objects", AuditObjects.MORE, AuditObjects.OMITTED_WITHIN)
+                .flatMap(field -> line.path(field).valueStream());
     }
 
     private boolean mentionsText(JsonNode line) {
@@ -51,7 +99,7 @@ public record AuditQuery(
         Stream.of("method", "route", "address", "request_id", "comment")
                 .map(line::path)
                 .forEach(fields);
-        line.path("objects").forEach(fields);
+        objectsOf(line).forEach(fields);
         return fields.build().anyMatch(field -> normalized(field.asText()).contains(wanted))
                 || mentions(normalized(line.path("sentence").asText()), wanted);
     }

@@ -97,7 +97,11 @@ final class AuditSearch {
         String text = new String(line, UTF_8);
         try {
             JsonNode entry = LegacySentences.complete(JSON.readTree(text));
-            if (query.selects(entry) && !(query.folds() && fold(entry))) {
+            AuditQuery.Match match = query.match(entry);
+            if (match == AuditQuery.Match.POSSIBLE && entry instanceof ObjectNode fields) {
+                fields.put("possible_match", true);
+            }
+            if (match != AuditQuery.Match.NONE && !(query.folds() && fold(entry, match))) {
                 found.add(entry);
                 foundBytes += line.length;
             }
@@ -111,13 +115,13 @@ final class AuditSearch {
      *
      * @return whether the entry was counted in a newer one
      */
-    private boolean fold(JsonNode entry) {
+    private boolean fold(JsonNode entry, AuditQuery.Match match) {
         if (!(entry instanceof ObjectNode read)
                 || !entry.path("method").asText().equals("GET")) {
             return false;
         }
         List<String> key =
-                List.of(read.path("user").asText(), read.path("sentence").asText());
+                List.of(read.path("user").asText(), read.path("sentence").asText(), match.name());
         ObjectNode newer = folding.get(key);
         if (newer == null || timeOf(read).plus(FOLDED_WITHIN).isBefore(timeOf(newer))) {
             folding.put(key, read);

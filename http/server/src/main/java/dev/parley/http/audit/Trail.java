@@ -6,8 +6,6 @@ import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.store.access.Need;
-import dev.parley.store.access.Permission;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,8 +18,6 @@ import java.util.function.Supplier;
 public final class Trail {
     /** Of a request that nobody writes down. */
     public static final Trail NONE = new Trail(AuditLog.NONE, () -> 0, "", AuditClass.NONE, new From("", "", ""));
-
-    private static final int OBJECTS_MAX = 10;
 
     /** These are refusals as much as a missing permission is, although their status is 409. */
     private static final Set<ProblemType> RESTRICTIONS =
@@ -39,9 +35,8 @@ public final class Trail {
     private final From from;
 
     // Guarded by this.
-    private final List<Need> needs = new ArrayList<>(2);
+    private final AuditObjects.Builder needs = new AuditObjects.Builder();
     private boolean hasEnded;
-    private boolean isCut;
     private String route;
     private boolean isServed;
     private boolean isCovered;
@@ -209,13 +204,8 @@ public final class Trail {
 
     /** Remembers what the request is about. */
     public synchronized void about(Need need) {
-        if (this == NONE || isCut || needs.contains(need)) {
-            return;
-        }
-        if (needs.size() < OBJECTS_MAX) {
+        if (this != NONE && !hasEnded) {
             needs.add(need);
-        } else {
-            isCut = true;
         }
     }
 
@@ -241,10 +231,10 @@ public final class Trail {
     /** One message of a stream was refused. That is a line of its own, because the stream may go on for days. May wait for the disk. */
     public void refusedPart(Need need) {
         if (this != NONE) {
-            List<String> objects = objects(List.of(need));
+            AuditObjects objects = AuditObjects.of(AuditObjects.text(need));
             String phrase = AuditAction.of("make a request[ for <object>] on an open stream")
-                    .fill(List.of(), objects);
-            log.add(entry(objects, false, 403, AuditOutcome.REFUSED, AuditOutcome.REFUSED.sentence(phrase, 403)));
+                    .fill(List.of(), objects.first());
+            log.add(entry(objects, 403, AuditOutcome.REFUSED, AuditOutcome.REFUSED.sentence(phrase, 403)));
         }
     }
 
@@ -301,13 +291,13 @@ public final class Trail {
     }
 
     private synchronized AuditEntry.Answered entry(int status) {
-        List<String> objects = objects(needs);
+        AuditObjects objects = needs.build();
         String phrase = description
                 .map(Supplier::get)
-                .or(() -> action.map(declared -> declared.fill(arguments, objects)))
+                .or(() -> action.map(declared -> declared.fill(arguments, objects.first())))
                 .orElseGet(() -> undeclared(from.method(), route));
         AuditOutcome outcome = outcome(status);
-        return entry(objects, isCut, status, outcome, outcome.sentence(phrase, status) + circumstances(outcome));
+        return entry(objects, status, outcome, outcome.sentence(phrase, status) + circumstances(outcome));
     }
 
     /** The end of the sentence. It is bounded separately, so that long names cannot push it out. */
@@ -348,7 +338,7 @@ public final class Trail {
     }
 
     private synchronized AuditEntry.Answered entry(
-            List<String> objects, boolean isMore, int status, AuditOutcome outcome, String sentence) {
+            AuditObjects objects, int status, AuditOutcome outcome, String sentence) {
         return new AuditEntry.Answered(
                 epochMillis.getAsLong(),
                 user,
@@ -356,26 +346,11 @@ public final class Trail {
                 from.method(),
                 route,
                 objects,
-                isMore,
                 status,
                 revision,
                 from.requestId(),
                 comment,
                 outcome,
                 sentence);
-    }
-
-    /** What is known by name says more than that there is something. */
-    private static List<String> objects(List<Need> needs) {
-        List<String> named = new ArrayList<>();
-        List<String> others = new ArrayList<>();
-        for (Need need : needs) {
-            switch (need) {
-                case Need.Of(var verb, var kind, var range) ->
-                    named.add(AuditText.withoutTokens(new Permission(verb, kind, range).toString()));
-                case Need.Somewhere(var verb, var kind, var suggested) -> others.add(verb.text() + " " + kind.text());
-            }
-        }
-        return named.isEmpty() ? others : named;
     }
 }

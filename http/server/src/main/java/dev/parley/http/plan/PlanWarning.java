@@ -25,6 +25,7 @@ public record PlanWarning(Type type, String message) {
         SKIPPED_SECRET,
         STAYS_DIFFERENT,
         NOT_RESTORED,
+        PARTLY_RESTORED,
         LEFT_BEHIND,
         PARTLY_READABLE;
 

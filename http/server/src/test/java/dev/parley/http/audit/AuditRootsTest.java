@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class AuditRootsTest {
     private static final AuditEntry.Answered REQUEST = new AuditEntry.Answered(
-            0, "ann", "", "PUT", "/v1/hooks/<id>", List.of(), false, 200, 0, "", "", AuditOutcome.DONE, "");
+            0, "ann", "", "PUT", "/v1/hooks/<id>", AuditObjects.of(), 200, 0, "", "", AuditOutcome.DONE, "");
 
     @Test
     void theLedgerHasWhatIsNewInTheLogAlsoWhileRightsAreEnforced(@TempDir Path directory) throws IOException {

@@ -3,7 +3,13 @@ package dev.parley.http.audit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.audit.AuditPage.Cursor;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
+import dev.parley.store.data.Key;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +21,8 @@ import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class AuditSearchTest {
     @TempDir
@@ -32,8 +40,7 @@ final class AuditSearchTest {
                 "10.0.0.7",
                 "PUT",
                 "/v1/kv/<key>",
-                List.of(object),
-                false,
+                AuditObjects.of(object),
                 status,
                 id,
                 "r",
@@ -59,8 +66,7 @@ final class AuditSearchTest {
                 "10.0.0.7",
                 method,
                 "/",
-                List.of(),
-                false,
+                AuditObjects.of(),
                 200,
                 millis,
                 "r",
@@ -154,5 +160,33 @@ final class AuditSearchTest {
             assertEquals(List.of(7L, 2L, 1L), ids(page));
             assertEquals(1, page.damaged());
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true,orders/prod,CERTAIN",
+        "true,secret orders/eu,POSSIBLE",
+        "false,secret orders/eu,NONE",
+        "false,secret orders/prod/db.password,POSSIBLE"
+    })
+    void aLineOfAnEarlierVersionMatchesWhatItMayHaveOmitted(boolean isCut, String text, AuditQuery.Match expected) {
+        ObjectNode line = JsonNodeFactory.instance.objectNode().put("status", 200);
+        line.putArray("objects").add("read secret orders/prod/*");
+        if (isCut) {
+            line.put("more", true);
+        }
+        assertEquals(expected, containing(text, Optional.empty(), 1).match(line));
+    }
+
+    @Test
+    void theLineOfAnyRequestCanBeReadBack() {
+        Random random = new Random(1);
+        var objects = new AuditObjects.Builder();
+        for (int i = 0; i < 5_000; i++) {
+            String name = i + "\1".repeat(random.nextInt(Key.SIZE_BYTES_MAX - 10)) + "/a";
+            objects.add(Need.of(Verb.WRITE, AccessKind.KEY, name));
+        }
+        var entry = new AuditEntry.Answered(0, "", "", "", "", objects.build(), 200, 0, "", "", AuditOutcome.DONE, "");
+        assertTrue(AuditLine.of(1, "n1", entry).length < AuditLine.BYTES_MAX / 2);
     }
 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class AuditWriterTest {
     private static final AuditEntry.Answered REQUEST = new AuditEntry.Answered(
-            0, "ann", "", "PUT", "/v1/hooks/<id>", List.of(), false, 200, 0, "", "", AuditOutcome.DONE, "");
+            0, "ann", "", "PUT", "/v1/hooks/<id>", AuditObjects.of(), 200, 0, "", "", AuditOutcome.DONE, "");
 
     @TempDir
     Path directory;
@@ -84,7 +84,18 @@ final class AuditWriterTest {
     private static AuditEntry.Answered withLongKeys(int status) {
         List<String> objects = Collections.nCopies(10, "write key " + "k".repeat(1_024));
         return new AuditEntry.Answered(
-                0, "ann", "", "POST", "/v1/txn", objects, false, status, 0, "", "", AuditOutcome.DONE, "");
+                0,
+                "ann",
+                "",
+                "POST",
+                "/v1/txn",
+                new AuditObjects(objects, List.of()),
+                status,
+                0,
+                "",
+                "",
+                AuditOutcome.DONE,
+                "");
     }
 
     @Test

@@ -11,10 +11,12 @@ import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.message.Durations;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -26,7 +28,9 @@ import picocli.CommandLine.Parameters;
                 + " first. Needs the permissions \"read access *\" and \"read cluster\". Exits with 1 if a node's log"
                 + " could not be searched in full.")
 final class AuditSearchCommand extends AskingCommand {
+    private static final int PAGE_ENTRIES_MIN = 100;
     private static final int PAGE_ENTRIES_MAX = 1_000;
+    private static final String POSSIBLE = "possible_match";
 
     @Parameters(
             arity = "0..1",
@@ -70,12 +74,23 @@ final class AuditSearchCommand extends AskingCommand {
         }
         removeCopies(entries);
         entries.sort(Comparator.comparing(entry -> entry.path("time").asText()));
+        // The limit drops possible matches first, so that they never displace a certain match.
+        Set<JsonNode> leftOut = entries.stream()
+                .sorted(Comparator.comparing((JsonNode entry) -> !entry.has(POSSIBLE)))
+                .limit(Math.max(0, entries.size() - limit))
+                .collect(Collectors.toSet());
+        List<JsonNode> shown =
+                entries.stream().filter(entry -> !leftOut.contains(entry)).toList();
         print(
-                entries.subList(Math.max(0, entries.size() - limit), entries.size()),
+                shown,
                 Listing.lines(
                         AuditSearchCommand::line, "time", "node", "user", "address", "sentence", "repeats", "comment"));
-        if (entries.size() > limit) {
-            note("Older entries were left out. To see them, raise --limit.");
+        if (hasPossibleMatch(shown)) {
+            note("Some entries are only possible matches, because they do not list all names of their request.");
+        }
+        if (!leftOut.isEmpty()) {
+            note((hasPossibleMatch(leftOut) ? "Possible matches or older entries" : "Older entries")
+                    + " were left out. To see them, raise --limit.");
         }
         if (!gaps.isEmpty()) {
             throw new CommandFailure(ExitCode.FAILED, "the list is incomplete: " + String.join("; ", gaps));
@@ -83,6 +98,10 @@ final class AuditSearchCommand extends AskingCommand {
         if (entries.isEmpty()) {
             note("No entry matches.");
         }
+    }
+
+    private static boolean hasPossibleMatch(Collection<JsonNode> entries) {
+        return entries.stream().anyMatch(entry -> entry.has(POSSIBLE));
     }
 
     private Instant start() {
@@ -101,14 +120,15 @@ final class AuditSearchCommand extends AskingCommand {
         entries.removeIf(entry -> entry.has("event") && !seen.add(List.of(entry.path("event"), entry.path("time"))));
     }
 
-    /** Returns the newest entries first, and at least one more than the limit if the log has them. */
+    /** Returns the newest entries first, with at least one more certain match than the limit if the log has them. */
     private List<JsonNode> search(String node, Instant start) {
         List<JsonNode> found = new ArrayList<>();
         String path = "/v1/members/" + Endpoint.encodeName(node) + "/audit?limit="
-                + Math.min(limit + 1L, PAGE_ENTRIES_MAX)
+                + Math.clamp(limit + 1L, PAGE_ENTRIES_MIN, PAGE_ENTRIES_MAX)
                 + (text.isEmpty() ? "" : "&text=" + Endpoint.encode(text))
                 + (user.isEmpty() ? "" : "&user=" + Endpoint.encode(user))
                 + (refused ? "&refused=true" : "");
+        int possible = 0;
         long damaged = 0;
         boolean isPastStart = false;
         try {
@@ -119,14 +139,17 @@ final class AuditSearchCommand extends AskingCommand {
                                 ? path
                                 : path + "&before=" + page.path("next").asText());
                 for (JsonNode entry : page.path("entries")) {
-                    if (!Instant.parse(entry.path("time").asText()).isBefore(start)) {
+                    if (Instant.parse(entry.path("time").asText()).isBefore(start)) {
+                        isPastStart |= !entry.has("event"); // a node that has fallen behind records an event late
+                    } else if (!entry.has(POSSIBLE)) {
                         found.add(LegacySentences.complete(entry));
-                    } else if (!entry.has("event")) { // a node that has fallen behind records an event late
-                        isPastStart = true;
+                    } else if (possible <= limit) {
+                        found.add(entry);
+                        possible++;
                     }
                 }
                 damaged += page.path("damaged").asLong();
-            } while (page.path("more").asBoolean() && found.size() <= limit && !isPastStart);
+            } while (page.path("more").asBoolean() && found.size() - possible <= limit && !isPastStart);
         } catch (CommandFailure failure) {
             if (failure.status() == 401 || failure.status() == 403) {
                 throw failure;
@@ -160,6 +183,7 @@ final class AuditSearchCommand extends AskingCommand {
         return AuditText.oneLine(start + (user.isEmpty() ? "-" : user) + " "
                 + entry.path("sentence").asText()
                 + (entry.has("repeats") ? " (" + entry.path("repeats") + " times)" : "")
-                + (entry.has("comment") ? " " + entry.path("comment") : ""));
+                + (entry.has("comment") ? " " + entry.path("comment") : "")
+                + (entry.has(POSSIBLE) ? " (possible match)" : ""));
     }
 }

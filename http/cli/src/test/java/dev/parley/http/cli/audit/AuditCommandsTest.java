@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -90,6 +91,21 @@ final class AuditCommandsTest {
                     run(server, ExitCode.OK, "audit", "search", "finished", "--since=1h"));
             run(server, ExitCode.USAGE, "audit", "search", "--since=yesterday");
 
+            server.put("/v1/config/mail/prod/port", "1");
+            List<String> changes = IntStream.range(0, 900)
+                    .mapToObj(n -> "{\"path\":\"shop/prod/" + n + "\",\"value\":1}")
+                    .toList();
+            server.post("/v1/config-releases", "{\"changes\":" + changes + "}");
+            assertLinesMatch(
+                    List.of(
+                            ".* Set mail/prod/port",
+                            ".* Changed 900 values .*\\(possible match\\)",
+                            "Some entries are only possible.*"),
+                    run(server, ExitCode.OK, "audit", "search", "prod/port"));
+            assertLinesMatch(
+                    List.of(".* Set mail/prod/port", "Possible matches or older entries were left out.*"),
+                    run(server, ExitCode.OK, "audit", "search", "prod/port", "--limit=1"));
+
             notListening.bind(new InetSocketAddress("127.0.0.1", 0));
             String url = "http://127.0.0.1:" + notListening.getLocalPort();
             var member = new MemberCommand.RegisterMember("n7", new UUID(7, 7), url, EntryCodec.FORMAT_LEVEL);
@@ -97,6 +113,7 @@ final class AuditCommandsTest {
             assertLinesMatch(
                     List.of(
                             ".*\\Q" + SET + "\\E",
+                            ">> the possible match >>",
                             "parley: the list is incomplete: the log of node n7 could not be read.*"),
                     run(server, ExitCode.FAILED, "audit", "search", "set orders"));
         }

@@ -51,7 +51,13 @@ public record ApplicationGate(ConfigChecker checker, LongSupplier nanos) {
         return checked(request, change, deadline, submission, read -> {
             UnsealGuard.check(request, read, change.changes());
             ConfigCommand.ProposeChecked release = change.commandCheckedAt(read.revision());
-            if (RollbackClaim.verify(request.caller(), read, change).passesProtections()) {
+            RollbackClaim claim = RollbackClaim.verify(request.caller(), read, change);
+            if (claim.isVerified()) {
+                request.trail()
+                        .describe(ConfigPhrases.rollback(
+                                change.changes(), change.restores().getAsLong()));
+            }
+            if (claim.passesProtections()) {
                 return new ConfigCommand.ProposeRollback(
                         release, change.restores().getAsLong());
             }

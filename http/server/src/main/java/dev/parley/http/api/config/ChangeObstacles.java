@@ -36,9 +36,12 @@ final class ChangeObstacles {
             JsonWriter json, Caller caller, OpenRead read, ConfigProposer.Request change, Optional<Census> census) {
         json.name("obstacles").array();
         firstForbidden(caller, change.paths(), change).ifPresent(path -> write(json, "permission-denied", path));
-        if (!RollbackClaim.verify(caller, read, change).passesProtections()) {
-            find(caller, read, change, census).forEach(obstacle -> write(json, obstacle.type(), obstacle.path()));
+        List<Obstacle> restrictions = find(caller, read, change, census);
+        if (!restrictions.isEmpty()
+                && RollbackClaim.verify(caller, read, change).passesProtections()) {
+            json.endArray().name("overridden").array();
         }
+        restrictions.forEach(obstacle -> write(json, obstacle.type(), obstacle.path()));
         json.endArray();
     }
 

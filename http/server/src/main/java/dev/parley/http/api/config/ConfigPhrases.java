@@ -33,6 +33,10 @@ public final class ConfigPhrases {
         return (onlyDeletes ? "delete " : "change ") + valuesOf(changes);
     }
 
+    static String rollback(List<ConfigChange> changes, long revision) {
+        return "roll back " + valuesOf(changes) + " to revision " + revision;
+    }
+
     public static String valuesOf(List<ConfigChange> changes) {
         return values(changes.stream().map(ConfigChange::path).toList());
     }

@@ -27,12 +27,13 @@ import java.util.Optional;
  * The result of verifying the field {@code restores} of a release: the claim that every change gives its path the stable value, or the
  * absence, that it had at that revision. The state machine cannot verify it, because nodes differ in how much of the past they still hold.
  *
+ * @param isVerified whether the release makes the claim, and the claim is known to be true
  * @param passesProtections whether the claim is true and the caller's incident permission covers the release
  * @param emptiedLayer the prefix of a layer that keeps the permission from applying
  */
-record RollbackClaim(boolean passesProtections, Optional<String> emptiedLayer) {
+record RollbackClaim(boolean isVerified, boolean passesProtections, Optional<String> emptiedLayer) {
     private static final String FIELD = "/restores";
-    private static final RollbackClaim ORDINARY = new RollbackClaim(false, Optional.empty());
+    private static final RollbackClaim ORDINARY = new RollbackClaim(false, false, Optional.empty());
 
     /** @throws Problem if the claim is false */
     static RollbackClaim verify(Caller caller, OpenRead read, ConfigProposer.Request change) {
@@ -50,14 +51,14 @@ record RollbackClaim(boolean passesProtections, Optional<String> emptiedLayer) {
                     .forEach(wanted ->
                             requireRestored(past, wanted, change.restores().getAsLong()));
             if (!IncidentRights.of(read.view(), read.revision(), caller.user()).mayRollBack(change.paths())) {
-                return ORDINARY;
+                return new RollbackClaim(true, false, Optional.empty());
             }
             // A layer that did not exist yet could otherwise be deleted piece by piece, up to its last entry.
             Optional<String> emptied = EmptiedLayers.deletedFrom(change.changes())
                     .filter(layer -> isEmpty(past, layer))
                     .findFirst()
                     .or(() -> EmptiedLayers.first(read.view(), read.revision(), change.changes()));
-            return new RollbackClaim(emptied.isEmpty(), emptied);
+            return new RollbackClaim(true, emptied.isEmpty(), emptied);
         });
     }
 

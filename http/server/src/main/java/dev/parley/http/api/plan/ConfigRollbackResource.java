@@ -98,7 +98,9 @@ public final class ConfigRollbackResource implements Resource {
             }
             return revert(request, params, headers, content, body, rollback, aborts);
         } catch (Problem refusal) {
-            if (!aborts.done().isEmpty()) {
+            if (aborts.done().isEmpty()) {
+                request.trail().describe(phrase(rollback));
+            } else {
                 request.trail().describe(phrase(rollback) + " after aborting " + aborted(aborts));
                 request.trail().progressed();
             }

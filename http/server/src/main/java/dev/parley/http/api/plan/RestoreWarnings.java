@@ -1,22 +1,30 @@
 package dev.parley.http.api.plan;
 
+import com.google.common.collect.Iterables;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.api.caller.Caller;
+import dev.parley.http.api.config.ConfigReads;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.message.Problem;
 import dev.parley.http.plan.PlanWarning;
 import dev.parley.http.plan.ResultChecks;
 import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.Key;
+import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.MapView;
+import dev.parley.store.view.ApplicationSchemas;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.References;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -44,19 +52,27 @@ final class RestoreWarnings {
                         list -> "the secret of revision " + revision + " returns in " + list
                                 + "; check that it is still valid")
                 .ifPresent(warnings::add);
-        Set<String> revived = new TreeSet<>();
+        Map<String, Long> revived = new TreeMap<>();
         Set<String> shrunk = new TreeSet<>();
         ResultChecks.byLayer(changes).forEach((layer, ofLayer) -> {
-            if (planning.caller().may(Planning.toRead(layer))) {
-                (planning.isEmpty(layer) ? revived : shrunk).add(LayerNames.applicationOf(layer));
+            if (!planning.caller().may(Planning.toRead(layer))) {
+                return;
+            }
+            String application = LayerNames.applicationOf(layer);
+            if (planning.isEmpty(layer)) {
+                revived.merge(application, lastExistence(planning, ofLayer, revision), Math::max);
+            } else {
+                shrunk.add(application);
             }
         });
-        revived.stream()
-                .limit(APPLICATIONS_MAX)
-                .forEach(application -> warnings.addAll(notRestored(planning, application, revision)));
+        for (Map.Entry<String, Long> each : Iterables.limit(revived.entrySet(), APPLICATIONS_MAX)) {
+            List<Long> earlier = List.of(revision, each.getValue());
+            missingEntries(planning, changes, each.getKey(), earlier).ifPresent(warnings::add);
+            warnings.addAll(notRestored(planning, each.getKey(), earlier));
+        }
         PlanWarning.about(
                         PlanWarning.Type.NOT_RESTORED,
-                        revived.stream().skip(APPLICATIONS_MAX).toList(),
+                        revived.keySet().stream().skip(APPLICATIONS_MAX).toList(),
                         list -> "only entries are restored; check the schemas, protections and roles of " + list)
                 .ifPresent(warnings::add);
         Set<Key> deleted = changes.stream()
@@ -70,7 +86,58 @@ final class RestoreWarnings {
         return warnings;
     }
 
-    private static List<PlanWarning> notRestored(Planning planning, String application, long revision) {
+    /** The revision before the entries were deleted. By then, the application may have had a schema that the restored revision lacks. */
+    private static long lastExistence(Planning planning, List<ConfigChange> restored, long revision) {
+        OpenRead read = planning.read();
+        return restored.stream()
+                .flatMap(change -> read.view().at(Keyspace.CONFIG, change.path(), read.revision()).stream())
+                .mapToLong(tombstone -> tombstone.modRevision() - 1)
+                .reduce(revision, Math::max);
+    }
+
+    /** An environment depends on its application's schema and base layer, which lie outside of a rollback of that environment. */
+    private static Optional<PlanWarning> missingEntries(
+            Planning planning, List<ConfigChange> changes, String application, List<Long> earlier) {
+        String base = LayerNames.prefix(application, LayerNames.BASE);
+        Key schema = ApplicationSchemas.pathOf(application);
+        List<String> missing = new ArrayList<>();
+        lostSince(planning, changes, KeyRange.single(schema), earlier)
+                .ifPresent(
+                        revision -> missing.add("its schema (roll back " + schema + " to revision " + revision + ")"));
+        lostSince(planning, changes, Planning.range(base), earlier)
+                .ifPresent(revision ->
+                        missing.add("its base layer (roll back " + base + " to revision " + revision + ")"));
+        return PlanWarning.about(
+                PlanWarning.Type.PARTLY_RESTORED, missing, list -> application + " does not get back " + list);
+    }
+
+    /** The first of the earlier revisions at which the range had entries, if it is empty now and stays so. */
+    private static Optional<Long> lostSince(
+            Planning planning, List<ConfigChange> changes, KeyRange range, List<Long> earlier) {
+        if (!planning.caller().may(Need.of(Verb.READ, AccessKind.CONFIG, range))
+                || changes.stream().anyMatch(change -> range.contains(change.path()))
+                || hasEntries(planning, range, planning.read().revision())) {
+            return Optional.empty();
+        }
+        return earlier.stream()
+                .filter(revision -> hasEntries(planning, range, revision))
+                .findFirst();
+    }
+
+    private static boolean hasEntries(Planning planning, KeyRange range, long revision) {
+        try {
+            return ConfigReads.at(planning.read(), "/revision", revision, past -> {
+                List<Key> first = new ArrayList<>(1);
+                past.scan(Keyspace.CONFIG, range, false, (path, live) -> !first.add(path));
+                return !first.isEmpty();
+            });
+        } catch (Problem compacted) {
+            return false; // notRestored reports the missing history, which must not prevent the rollback
+        }
+    }
+
+    private static List<PlanWarning> notRestored(Planning planning, String application, List<Long> earlier) {
+        long revision = earlier.getFirst();
         MapView view = planning.read().view();
         if (revision < ClusterState.compactionRevision(view)) {
             return List.of(new PlanWarning(
@@ -78,7 +145,8 @@ final class RestoreWarnings {
                     "only the entries of " + application + " are restored; check its schemas, protections, roles and"
                             + " users, whose history no longer reaches back to revision " + revision));
         }
-        Set<References.Reference> lost = new LinkedHashSet<>(References.toApplication(view, revision, application));
+        Set<References.Reference> lost = new LinkedHashSet<>();
+        earlier.forEach(each -> lost.addAll(References.toApplication(view, each, application)));
         References.toApplication(view, planning.read().revision(), application).forEach(lost::remove);
         return lost.stream()
                 .collect(Collectors.groupingBy(References.Reference::kind, TreeMap::new, Collectors.toList()))

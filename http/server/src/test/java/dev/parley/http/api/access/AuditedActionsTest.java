@@ -20,6 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -240,5 +242,48 @@ final class AuditedActionsTest {
         enforced.send("DELETE /v1/access/tokens/" + token, ann);
         lastSentence();
         assertFalse(Files.readString(directory.resolve("audit.log")).contains(token.substring(token.lastIndexOf('_'))));
+    }
+
+    private static String releaseOf(int values, String lastPath) {
+        return IntStream.range(1, values)
+                .mapToObj(n -> "{\"path\":\"orders/prod/limit" + n + "\",\"value\":1},")
+                .collect(Collectors.joining(
+                        "",
+                        "POST /v1/config-releases {\"changes\":[",
+                        "{\"path\":\"" + lastPath + "\",\"value\":1}]}"));
+    }
+
+    private List<String> matches(String text) {
+        return enforced.done("GET /v1/audit?text=" + text)
+                .path("entries")
+                .valueStream()
+                .map(entry -> entry.has("possible_match") ? "possible" : "certain")
+                .toList();
+    }
+
+    @Test
+    void aSearchFindsALargeChangeByItsLastPath() {
+        enforced.done(releaseOf(200, "orders/prod/db/pool"));
+        assertEquals(List.of("certain"), matches("db.pool"));
+        assertEquals(List.of(), matches("billing"));
+
+        enforced.done(releaseOf(900, "shop/prod/last"));
+        assertEquals(List.of("certain"), matches("shop/prod"));
+        assertEquals(List.of("possible"), matches("shop/prod/last"));
+        assertEquals(List.of(), matches("review%2012"));
+
+        enforced.send(releaseOf(15, "orders/prod/refused"), enforced.user("eve", "write config mail/*"));
+        assertEquals(List.of("possible"), matches("orders/prod/refused&user=eve"));
+    }
+
+    @Test
+    void onlyAVerifiedClaimMakesAReleaseARollback() {
+        enforced.done("PUT /v1/config/orders/prod/pool 1");
+        long before = enforced.server().revision();
+        enforced.done("PUT /v1/config/orders/prod/host 1");
+        String deletion =
+                "POST /v1/config-releases {\"changes\":[{\"path\":\"orders/prod/%s\",\"delete\":true}],\"restores\":%d}";
+        expect("Rolled back orders/prod/host to revision " + before, deletion.formatted("host", before), ann);
+        expect("Deleted orders/prod/pool", deletion.formatted("pool", before), enforced.user("job", "write config *"));
     }
 }

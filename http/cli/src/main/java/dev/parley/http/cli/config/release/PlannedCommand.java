@@ -67,6 +67,9 @@ public abstract class PlannedCommand extends AskingCommand {
      */
     protected final boolean check(ChangePlan plan, List<String> steps) {
         plan.warnings().forEach(this::warn);
+        if (plan.json().has("overridden") && !change.isDeferred() && !change.isEmergency()) {
+            note("this rollback overrides a protection or a freeze with your incident permission");
+        }
         List<Obstacle> obstacles = obstacles(plan);
         if (onlyPlans) {
             terminal.out().println(form.isJson() ? withWarnings(plan.json(steps)) : plan.text(steps));

@@ -227,4 +227,28 @@ final class GoingBackCommandsTest {
         node.run("dev", "app rename shop mine --review").assertFails(ExitCode.FAILED, "read secret shop/_base/*");
         node.output("dev", "app rename shop store --review");
     }
+
+    @Test
+    void aRollbackSaysThatTheSchemaOfADeletedServiceStaysGone() {
+        admin("config unprotect --profile prod");
+        String withoutSchema = admin("config set shop/live/pool 20");
+        admin("config set shop/_base/port 1");
+        admin("config schema set shop/live/pool {}");
+        String complete = admin("config set shop/_schema {}");
+        admin("app delete shop");
+
+        assertNotes(
+                "admin",
+                "config rollback shop/ --plan " + withoutSchema,
+                "does not get back its schema",
+                "the schema of shop/live/pool");
+        assertFalse(admin("config rollback shop/ --plan --json " + complete).contains("its schema"));
+        assertNotes(
+                "admin",
+                "config rollback shop/live/ " + complete,
+                "its schema (roll back shop/_schema to revision " + complete + ")",
+                "its base layer");
+        admin("config rollback shop/_schema " + complete);
+        assertEquals("{}", admin("config get shop/_schema"));
+    }
 }
