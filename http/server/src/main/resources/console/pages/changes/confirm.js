@@ -44,7 +44,15 @@ export function pipelineNotice(paths) {
   return node;
 }
 
-function verdictOn({ release, aborts, obstacles }) {
+const placeOf = (path) => layerAt(path)?.prefix.slice(0, -1) ?? path;
+
+function overrideWarning(overridden) {
+  const restrictions = new Set(overridden.map(({ type, path }) => `the ${type === 'frozen' ? 'freeze' : 'protection'} of ${placeOf(path)}`));
+  return `Published to all instances at once, this rollback overrides ${[...restrictions].join(' and ')} with your incident permission. `
+    + 'Nobody reviews it, and the history and the audit log record the override.';
+}
+
+function verdictOn({ release, aborts, obstacles, overridden }) {
   if (!release) return h('p', aborts.length ? 'No stored value needs to change.' : 'There is nothing to publish, because the stored values already match.');
   const denied = obstacles.find(({ type }) => type === 'permission-denied');
   if (denied) {
@@ -52,7 +60,8 @@ function verdictOn({ release, aborts, obstacles }) {
     const missing = path.endsWith('/_schema') ? `write schema ${path.split('/')[0]}/*` : `write config ${path}`;
     return h('p.notice.bad', `You may not publish this change. You need the permission “${missing}”.`);
   }
-  return warningNotice(obstacles.map(({ type, path }) => OBSTACLES[type](layerAt(path)?.prefix.slice(0, -1) ?? path)))
+  return warningNotice(obstacles.map(({ type, path }) => OBSTACLES[type](placeOf(path))))
+    || (overridden && warningNotice([overrideWarning(overridden)]))
     || h('p.notice.good', 'The dry run passed: the change is valid, and you may publish it.');
 }
 

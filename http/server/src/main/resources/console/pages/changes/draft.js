@@ -14,12 +14,16 @@ class Draft extends EventTarget {
 
   editOf(cell) { return this.#edits.get(keyOf(cell)); }
 
-  /** Forgets the cell's edit instead if the environment already has this value. */
-  put({ profile, name, item }, value) {
-    const edit = { profile, name, value, seen: item?.value };
-    const earlier = this.editOf(edit);
-    if (isFulfilled(edit, item)) this.#edits.delete(keyOf(edit));
-    else this.#edits.set(keyOf(edit), earlier ? { ...earlier, value } : edit);
+  put(cell, value) { this.putAll([{ cell, value }]); }
+
+  /** Forgets a cell's edit instead if the environment already has the value. */
+  putAll(values) {
+    for (const { cell: { profile, name, item }, value } of values) {
+      const edit = { profile, name, value, seen: item?.value };
+      const earlier = this.editOf(edit);
+      if (isFulfilled(edit, item)) this.#edits.delete(keyOf(edit));
+      else this.#edits.set(keyOf(edit), earlier ? { ...earlier, value } : edit);
+    }
     this.dispatchEvent(new Event('change'));
   }
 

@@ -16,11 +16,14 @@ function onlyLine(text) {
   return filled.length > 1 ? null : filled[0] ?? lines[0];
 }
 
+/** Tables show a text in double quotes, as JSON does, so people type it that way too. */
+const isQuoted = (text) => /^"[^"\\\n]*(?:\\.[^"\\\n]*)*"$/.test(text.trim());
+
 /** The type that keeps a value what it is: 'text', 'json', or 'auto' if there is no value to go by. */
 function typeOf(value) {
   if (value === undefined || value === null) return 'auto';
-  // A text area would turn carriage returns into line feeds.
-  return typeof value === 'string' && !value.includes('\r') ? 'text' : 'json';
+  // A text area would turn carriage returns into line feeds, and a text would lose its own quotes.
+  return typeof value === 'string' && !value.includes('\r') && !isQuoted(value) ? 'text' : 'json';
 }
 
 /**
@@ -48,8 +51,9 @@ export function plainInput(current, { like, onenter }) {
     // A line that was copied from a terminal or a file brings its line break along.
     const entered = onlyLine(area.value) ?? area.value;
     const fault = jsonFault(entered);
+    if (fault && isQuoted(entered)) throw new Error('Within double quotes, write a backslash twice and a tab as \\t. You can also leave out the quotes of a text.');
     if (fault && type === 'json') throw new Error(`The value is not valid JSON: ${fault.message}. To store a text, put it in double quotes.`);
-    return fault || type === 'text' ? entered : parseValue(restore(entered));
+    return fault || (type === 'text' && !isQuoted(entered)) ? entered : parseValue(restore(entered));
   }
 
   return { area, type: typeOf(current === undefined ? like : current), hasSecrets: hide(json) !== json, isUntouched: () => area.value === text, isOneLine, read };

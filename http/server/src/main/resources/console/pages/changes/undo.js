@@ -1,7 +1,7 @@
 // The two ways back: undoing one release, and rolling back to a revision. Both resolve as `confirmChange` does.
-import { h } from '../../lib/dom.js';
+import { fill, h } from '../../lib/dom.js';
+import { count } from '../../lib/format.js';
 import { askThen, field } from '../../lib/parts.js';
-import { layerOf } from '../config/stored.js';
 import { confirmChange } from './confirm.js';
 
 /** @param options.app the service that the user is working on */
@@ -22,13 +22,26 @@ export function rollBack(scope, revision) {
   return confirmChange({ title: `Roll back ${scope.path ?? scope.prefix} to revision ${revision}`, intent: { rollback: { ...scope, revision } } });
 }
 
-/** @param options.prefixes the layers of the service, or the whole service, from which the user may choose; `profile` is preselected */
-export function rollBackService({ revision, app, prefixes, profile }) {
-  const scope = h('select', prefixes.map((prefix) => h('option', { value: prefix, selected: prefix === layerOf(app, profile) },
-    prefix === `${app}/` ? `All of ${app}` : prefix.slice(0, -1))));
+/**
+ * People choose the release that went wrong, so by default the rollback reverts that release too.
+ * @param options.prefixes from which the user may choose. @param options.laterIn counts the later releases within a prefix
+ */
+export function rollBackService({ revision, app, prefixes, laterIn }) {
+  const scope = h('select', { onchange: update }, prefixes.map((prefix) => h('option', { value: prefix }, prefix === `${app}/` ? `All of ${app}` : prefix.slice(0, -1))));
+  const before = h('input', { type: 'radio', name: 'point', checked: true });
+  const after = h('input', { type: 'radio', name: 'point' });
+  const points = h('div.plan');
+  function update() {
+    const later = laterIn(scope.value);
+    if (!later) after.checked = false;
+    before.checked = !after.checked;
+    fill(points, !later ? h('p', 'The values return to what they were before this release.') : [
+      h('label.tick', before, h('span', `Go back to before this release: revert it and ${count(later, 'later release')}`)),
+      h('label.tick', after, h('span', `Keep this release: revert only ${count(later, 'later release')}`))]);
+  }
+  update();
   return askThen({
-    title: `Roll back to revision ${revision}`, action: 'Preview',
-    body: field('Environment', scope, 'It gets the values that it had right after this release. All later changes to it are discarded.'),
-    next: () => rollBack({ prefix: scope.value }, revision),
+    title: `Roll back revision ${revision}`, action: 'Preview', body: [field('Environment', scope), points],
+    next: () => rollBack({ prefix: scope.value }, after.checked ? revision : revision - 1),
   });
 }

@@ -7,6 +7,7 @@ import { askThen, badge, button, empty, failure, field, loading, panel, table } 
 import { maySome } from '../../lib/permissions.js';
 import { rolloutButtons } from '../changes/decisions.js';
 import { publish } from '../changes/publish.js';
+import { reopenButton } from '../services/parts.js';
 import { changesIn, changeTable, pathsText, stageText } from './cells.js';
 import { authorization } from './protection.js';
 import { targetTable, untriedInRollout } from './targets.js';
@@ -69,7 +70,7 @@ export function rollouts({ place, actions, params, signal, go }) {
   function progress(one) {
     return [
       h('header', h('h2', `Roll-out ${one.id}`), badge(one.state, KIND[one.state]),
-        h('div.actions', rolloutButtons(one, load))),
+        h('div.actions', rolloutButtons(one, load), reopenButton(one))),
       h('div.content',
         h('p.soft', 'Started ', h('time', { datetime: one.started_at }, moment(one.started_at)), one.author && [' by ', h('strong', one.author)], one.comment && `: ${one.comment}`),
         authorization(one),

@@ -4,6 +4,7 @@ import { count, number } from '../../lib/format.js';
 import { badge, button, table } from '../../lib/parts.js';
 import { rolloutLink, serviceLink } from '../services/links.js';
 import { searchField } from '../services/parts.js';
+import { pathsText } from './cells.js';
 
 const NAMES_SHOWN = 10;
 const TARGETS_IN_SUMMARY = 3;
@@ -34,13 +35,32 @@ function notice(targets, namesMax, ending) {
   return h('p.notice.warn', h('span', `Untried targets, for which no instance can try the change: ${parts.length ? `${parts.join(', ')} and ` : ''}${last}.`, ending));
 }
 
-export const untriedInRollout = ({ targets }) => notice(targets, NAMES_SHOWN);
+/** During a pause for departures, the targets whose canaries have not stayed for the stage. The node still lists them as pending. */
+const desertedIn = ({ cause, targets }) => (cause === 'departures' ? targets?.items.filter(({ state, canaries }) => state === 'pending' && canaries > 0) ?? [] : []);
+
+export function untriedInRollout(rollout) {
+  const deserted = desertedIn(rollout).map(({ name }) => name);
+  return [notice(rollout.targets, NAMES_SHOWN),
+    deserted.length > 0 && h('p.notice.warn', `Untried targets, in which no instance has stayed long enough to try the change: ${pathsText(deserted)}.`)];
+}
 
 /** Names every target, because an approval accepts them all. */
 export const untriedInReview = ({ targets, state }) => notice(targets, Infinity, state === 'open' && ' The approval accepts them.');
 
+/** A departure may have been a crash, so each target is accepted separately. */
+function departuresField(targets) {
+  const ticks = (targets?.items ?? []).filter((target) => target.canaries > 0 && !target.accepted_by)
+    .sort((a, b) => (a.state === 'tried') - (b.state === 'tried')).slice(0, ACCEPTED_MAX).map(({ name }) => h('input', { type: 'checkbox', value: name }));
+  return {
+    node: [h('p.notice.warn', 'Continue only if the logs of the instances that left show no crash. Accept a target only if all of its instances are short-lived.'),
+      ticks.map((tick) => h('label.tick', tick, h('span', `Accept that ${tick.value} gets the change untried`)))],
+    value: () => ticks.filter(({ checked }) => checked).map(({ value }) => value).join(' ') || null,
+  };
+}
+
 /** A checkbox that accepts the targets for which a roll-out has paused. @returns { node, value() }, with the parameter `untried` as the value */
 export function acceptanceField({ cause, targets }) {
+  if (cause === 'departures') return departuresField(targets);
   const unaccepted = (state) => targets?.items.filter((target) => target.state === state && target.protected && !target.covered_by) ?? [];
   // A target whose instances never confirm the value remains pending.
   const names = unaccepted(unaccepted('untried').length ? 'untried' : 'pending').slice(0, ACCEPTED_MAX).map(({ name }) => name);
@@ -52,10 +72,11 @@ export function acceptanceField({ cause, targets }) {
 }
 
 /** The targets with their states for people, in the order of STATES. */
-function rankedTargets({ targets, state: progress }) {
+function rankedTargets({ targets, cause, state: progress }) {
   if (!targets || (isOnlyUnprotectedPaths(targets) && !targets.items[0].canaries)) return [];
-  const pending = (canaries) => (!['running', 'paused'].includes(progress) ? 'not confirmed' : canaries > 0 ? 'trying' : 'waiting');
-  const byState = Map.groupBy(targets.items, ({ state, canaries, rejected }) => (rejected > 0 ? 'rejected' : state === 'pending' ? pending(canaries) : state));
+  const deserted = new Set(desertedIn({ cause, targets }));
+  const pending = (target) => (!['running', 'paused'].includes(progress) ? 'not confirmed' : deserted.has(target) ? 'untried' : target.canaries > 0 ? 'trying' : 'waiting');
+  const byState = Map.groupBy(targets.items, (target) => (target.rejected > 0 ? 'rejected' : target.state === 'pending' ? pending(target) : target.state));
   return [...STATES.keys()].flatMap((state) => (byState.get(state) ?? []).sort((a, b) => b.canaries - a.canaries).map((target) => ({ ...target, state })));
 }
 

@@ -9,14 +9,15 @@ import { schemaTable, subjectText } from '../config/cells.js';
 import { stageList } from '../config/rollouts.js';
 import { targetSummary, untriedInReview, untriedInRollout } from '../config/targets.js';
 import { reviewLink, rolloutLink } from './links.js';
-import { changeLine, STATE_KIND, when } from './parts.js';
+import { changeLine, reopenButton, STATE_KIND, when } from './parts.js';
 
 const CHANGES_SHOWN = 3;
 
 export function rolloutCard(service, json, view) {
   const rollout = JSON.parse(json);
   const { id, state, reason, clients } = rollout;
-  const buttons = [rolloutButtons(rollout, () => service.change(true)), state === 'stopped' && button('Dismiss', view.dismiss, { label: `Dismiss roll-out ${id}` })];
+  const buttons = [rolloutButtons(rollout, () => service.change(true)), reopenButton(rollout, service.app),
+    state === 'stopped' && button('Dismiss', view.dismiss, { label: `Dismiss roll-out ${id}` })];
   const status = reason || `Stage ${rollout.stage} of ${rollout.stages.length}`;
   return card(service, json, { ...view, title: `Roll-out ${id}`, href: rolloutLink(id), status, buttons },
     reason && h('p.notice', { class: STATE_KIND[state] }, h('span', h('strong', reason), state === 'stopped' && ' · The change was reverted.')),

@@ -7,6 +7,7 @@ export const draftValue = dialog('value.js', 'draftValue');
 export const newLayer = dialog('layer.js', 'newLayer');
 export const promote = dialog('promote.js', 'promote');
 export const publishDraft = dialog('batch.js', 'publishDraft');
+export const reopenRollout = dialog('reopen.js', 'reopenRollout');
 export const rollBackService = dialog('undo.js', 'rollBackService');
 export const undoRelease = dialog('undo.js', 'undoRelease');
 export const upload = dialog('upload.js', 'upload');

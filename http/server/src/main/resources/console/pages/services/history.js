@@ -8,7 +8,7 @@ import { authorization } from '../config/protection.js';
 import { BASE, layerOf, layersAt, SHARED } from '../config/stored.js';
 import { rollBackService, undoRelease } from './dialogs.js';
 import { rolloutLink } from './links.js';
-import { changeLine, searchField } from './parts.js';
+import { changeLine, reopenButton, searchField } from './parts.js';
 import { releaseReader } from './releases.js';
 
 const RELEASES_PER_STEP = 25;
@@ -36,8 +36,9 @@ export function historyTab({ place, service, signal }) {
 
   /** @returns how many of the loaded releases match */
   function drawList() {
-    const found = reader.releases().filter(matches);
-    refill(list, found.slice(0, limit).map((release) => releaseItem(service, release, environment.value)));
+    const all = reader.releases();
+    const found = all.filter(matches);
+    refill(list, found.slice(0, limit).map((release) => releaseItem(service, release, environment.value, all)));
     return found.length;
   }
 
@@ -69,14 +70,22 @@ export function historyTab({ place, service, signal }) {
   return { reload };
 }
 
-/** The layers that the user may roll back, including those that a release changed and that may be empty now, and then the whole service. */
-function rollbackScopes({ app, environments }, changes) {
-  const layers = [...environments.map(({ profile }) => layerOf(app, profile)), ...layersAt(changes.map(({ path }) => path)).map(({ prefix }) => prefix)];
-  return [...new Set([...layers, `${app}/`])].filter((prefix) => prefix.startsWith(`${app}/`) && mayAll('write', 'config', prefix));
+/**
+ * What the user may roll back: the layers that a release changed, which may be shared or empty now, the other layers, and the whole service.
+ * The first prefix is the narrowest that reverts the release, as far as the list shows it.
+ */
+function rollbackScopes({ app, environments }, changes, shownProfile) {
+  const layers = layersAt(changes.map(({ path }) => path));
+  const own = layers.filter((layer) => layer.app === app);
+  const narrowest = own.find(({ profile }) => profile === shownProfile)?.prefix ?? (own.length > 1 || !layers.length ? `${app}/` : (own[0] ?? layers[0]).prefix);
+  return [...new Set([narrowest, ...layers.map(({ prefix }) => prefix), ...environments.map(({ profile }) => layerOf(app, profile)), `${app}/`])]
+    .filter((prefix) => mayAll('write', 'config', prefix));
 }
 
-/** @param shownProfile the environment to which the list is limited, if any */
-function releaseItem(service, release, shownProfile) {
+const isWithin = (prefix, { rollout, changes }) => !rollout && changes.some(({ path }) => path.startsWith(prefix));
+
+/** @param shownProfile the environment to which the list is limited, if any. @param all the releases that are loaded */
+function releaseItem(service, release, shownProfile, all) {
   const { app, change } = service;
   const { revision, at, author, comment, changes, rollout } = release;
   const linesOf = (some) => some.map((one) => changeLine(one, app));
@@ -85,15 +94,15 @@ function releaseItem(service, release, shownProfile) {
   const title = rollout
     ? [h('a.inline', { href: rolloutLink(rollout) }, `Roll-out ${rollout}`), ` was ${release.state} and reverted`]
     : comment ?? `Changed ${count(changes.length, 'value')}`;
-  const prefixes = rollbackScopes(service, changes);
-  const profile = shownProfile || changes[0].path.split('/')[1];
+  const prefixes = rollbackScopes(service, changes, shownProfile);
+  const laterIn = (prefix) => all.filter((other) => other.revision > revision && isWithin(prefix, other)).length;
   return h('li', { class: rollout && 'reverted' },
     h('div', h('h2', title),
       h('p.soft', author && [h('strong', author), ' · '], h('time', { datetime: at }, `${moment(at)} (${ago(at)})`), ` · revision ${revision}`),
       release.reason && h('p', release.reason), authorization(release), lines),
-    !rollout && h('span.actions',
+    h('span.actions', rollout ? reopenButton({ id: rollout, state: release.state, paths: changes.map(({ path }) => path) }, app) : [
       changes.every(({ path }) => may('write', 'config', path))
         && button('Undo…', () => change(undoRelease({ revision, app })), { label: `Undo revision ${revision}` }),
-      prefixes.length > 0
-        && button('Roll back…', () => change(rollBackService({ revision, app, prefixes, profile })), { label: `Roll back to revision ${revision}` })));
+      prefixes.some((prefix) => isWithin(prefix, release))
+        && button('Roll back…', () => change(rollBackService({ revision, app, prefixes, laterIn })), { label: `Roll back revision ${revision}` })]));
 }

@@ -2,7 +2,7 @@
 import { fill, h } from '../../lib/dom.js';
 import { plainInput } from '../changes/plain.js';
 
-const TYPES = { text: 'Text', json: 'JSON', auto: 'Text or JSON' };
+const TYPES = { text: 'Text, with or without quotes', json: 'JSON', auto: 'Text or JSON' };
 
 /**
  * Enter or leaving the editor keeps the edit, and Escape drops it. A text that does not fit the value's type keeps the editor open.

@@ -4,13 +4,15 @@ import { fill, h, refill } from '../../lib/dom.js';
 import { count, number } from '../../lib/format.js';
 import { icon } from '../../lib/icons.js';
 import { badge, button, empty, heading, loading, table } from '../../lib/parts.js';
-import { maySome } from '../../lib/permissions.js';
+import { mayAll, maySome } from '../../lib/permissions.js';
+import { breakable } from '../config/breaks.js';
 import { BASE, SHARED } from '../config/stored.js';
 import { newLayer, upload } from './dialogs.js';
 import { configLink, serviceLink } from './links.js';
 import { inPromotionOrder, missingInstancesNotice, poll, searchField, STATE_KIND } from './parts.js';
 
 const ROWS_PER_STEP = 100;
+const KEYS_SHOWN = 3;
 const ROLLOUT_TEXT = { stopped: 'roll-out stopped', paused: 'roll-out paused', running: 'roll-out under way' };
 
 /** Most urgent first. */
@@ -24,6 +26,7 @@ const ALL = { name: null, title: 'All services', kind: '', matches: () => true }
 
 export function serviceList({ root, params, signal, go }) {
   let layers = null;
+  let keys = [];
   let fleet = null;
   let limit = ROWS_PER_STEP;
   const search = searchField('Search services', params.get('find'), () => go({ find: search.value }, { replace: true }));
@@ -33,8 +36,11 @@ export function serviceList({ root, params, signal, go }) {
 
   const states = poll({
     what: 'services', millis: 5000, signal,
-    load: async () => (await get('/v1/config-overview', {}, signal)).items,
-    draw(items) { layers = items; draw(); },
+    async load() {
+      const { items } = await get('/v1/config-overview', {}, signal);
+      return { layers: items, keys: items.length ? [] : await firstKeys(signal) };
+    },
+    draw(next) { ({ layers, keys } = next); draw(); },
   });
   // The counts wait for every node, so a silent node delays only them.
   const counts = poll({
@@ -68,7 +74,7 @@ export function serviceList({ root, params, signal, go }) {
     const text = (params.get('find') ?? '').trim().toLowerCase();
     const rows = services.filter((service) => chosen.matches(service) && service.name.toLowerCase().includes(text));
     if (!rows.length) {
-      fill(result, services.length ? empty('Nothing found', 'No service matches the search and the filter.') : introduction());
+      fill(result, services.length ? empty('Nothing found', 'No service matches the search and the filter.') : introduction(keys));
       return;
     }
     refill(result, table('Services', [
@@ -134,7 +140,19 @@ function instanceBar(instances) {
     h('i', segments), number(states.reduce((sum, state) => sum + instances[state], 0)));
 }
 
-function introduction() {
-  return empty('No services to show', ['A service appears here once it has values in an environment that you may read, for example from a file such as ',
-    h('code', 'orders-prod.yml'), '. All other paths are under ', h('a.inline', { href: configLink({ view: 'values' }) }, 'Configuration'), '.']);
+/** The console starts on this page, also for somebody who has only stored keys. */
+function introduction(keys) {
+  const services = ['A service appears here once it has values in an environment that you may read, for example from a file such as ',
+    h('code', 'orders-prod.yml'), '. All other paths are under ', h('a.inline', { href: configLink({ view: 'values' }) }, 'Configuration'), '.'];
+  if (!keys.length) return empty('No services yet', [services, maySome('read', 'key') && [' The key-value store is under ', h('a.inline', { href: 'keys' }, 'Keys'), '.']]);
+  return h('div.empty', h('h2', 'Your data is under Keys'),
+    h('p', 'The store has ', h('code', breakable(keys.slice(0, KEYS_SHOWN).join(', '))), keys.length > KEYS_SHOWN && ' and more', '.'),
+    h('div.actions', h('a.button.primary', { href: 'keys' }, 'Browse the keys')),
+    h('p', services));
+}
+
+async function firstKeys(signal) {
+  if (!mayAll('read', 'key')) return [];
+  const { items } = await get('/v1/kv', { prefix: '', keys_only: true, limit: KEYS_SHOWN + 1 }, signal);
+  return items.map(({ key }) => key).filter(Boolean);
 }

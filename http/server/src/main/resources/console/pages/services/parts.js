@@ -2,11 +2,13 @@
 import { fill, h, repeat } from '../../lib/dom.js';
 import { ago, moment } from '../../lib/format.js';
 import { icon } from '../../lib/icons.js';
-import { badge } from '../../lib/parts.js';
+import { badge, button } from '../../lib/parts.js';
+import { may } from '../../lib/permissions.js';
 import { breakable } from '../config/breaks.js';
 import { valueCell } from '../config/cells.js';
 import { nameOf } from '../config/files/paths.js';
-import { BASE, SHARED } from '../config/stored.js';
+import { BASE, layerAt, SHARED } from '../config/stored.js';
+import { reopenRollout } from './dialogs.js';
 
 /** The colours of the states of roll-outs and reviews. */
 export const STATE_KIND = {
@@ -46,6 +48,12 @@ export function changeLine({ path, before, after, deletes }, app) {
   return h('li', rest && h('span.badge', layerName(path, app)), h('code', breakable(rest ? nameOf(rest) : path)),
     before !== undefined && h('del', valueCell(before)),
     deletes ? h('span.bad-text', 'deleted') : after !== undefined && h('span.after', h('span.soft', '→'), valueCell(after)));
+}
+
+/** Offered for a reverted roll-out. @param app the service that the user is working on, if any */
+export function reopenButton({ id, state, paths }, app) {
+  return ['stopped', 'aborted'].includes(state) && paths.some((path) => layerAt(path) && may('write', 'config', path))
+    && button('Reopen as a draft', () => reopenRollout({ id, app }), { label: `Reopen as a draft: roll-out ${id}` });
 }
 
 export function restrictionBadges(layer) {

@@ -260,8 +260,9 @@ final class ConsolePlanBrowserTest {
 
     private void previewRollback() {
         visit("services?service=orders&tab=history");
-        click("Roll back to revision " + console.first);
+        click("Roll back revision " + console.first);
         dialog().getByLabel(Pattern.compile("^Environment")).selectOption("orders/prod/");
+        dialog().getByLabel("Keep this release").check();
         click("Preview");
     }
 
