@@ -162,7 +162,10 @@ spec:
           volumeMounts:
             - {name: data, mountPath: /var/lib/parley}
   volumeClaimTemplates:
-    - metadata:
+    # Kubernetes adds the first two fields, and Argo CD would report their absence as a difference.
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
         name: data
       spec:
         accessModes: [ReadWriteOnce]

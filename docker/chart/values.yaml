@@ -37,6 +37,9 @@ podLabels: {}
 
 # A change restarts the nodes, one at a time.
 podAnnotations: {}
+# For all Jobs, and for their pods. A service mesh may need {linkerd.io/inject: disabled} on the pods, because a sidecar keeps a Job running.
+jobAnnotations: {}
+jobPodAnnotations: {}
 
 # The user and group of all pods. Set it to null if your platform assigns them; on OpenShift the chart does so itself.
 userId: 7070
@@ -67,6 +70,9 @@ existingSecrets:
   key: ""
   # With the key "admin.access": an administrator's token.
   admin: ""
+# Set this if your own Secrets or your claim for backups are created together with the release, by a parent chart or from an ExternalSecret.
+# The pods then wait for these objects. By default, the chart refuses the name of an object that does not exist yet.
+skipExistenceChecks: false
 
 # By default, the chart creates a CA and a certificate, and renews the certificate.
 tls:

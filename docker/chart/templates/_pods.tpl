@@ -5,6 +5,11 @@
 {{- end }}
 {{- end }}
 
+{{/* Takes the annotations and the indentation, and renders nothing without annotations. */}}
+{{- define "parley.annotations" -}}
+{{- with first . }}{{ print "annotations:" (include "parley.texts" . | indent 2) | nindent (last $) }}{{ end }}
+{{- end }}
+
 {{/* What all pods have in common. Together with parley.container, it passes the Pod Security level "restricted". */}}
 {{- define "parley.pod" -}}
 # Service links would add variables such as PARLEY_PORT, which are not valid node settings.
@@ -49,6 +54,10 @@ securityContext:
 {{/* The specification of a Job that runs a step of parley-job. Takes the root, the step and the service account. */}}
 {{- define "parley.step" -}}
 {{- $release := include "parley.release" .root | fromYaml -}}
+{{- /* The Job "prepare" does not look for a Secret of which it needs no key. */ -}}
+{{- range list $release.cluster $release.key $release.admin $release.tls -}}
+{{- if and .value $.root.Values.skipExistenceChecks }}{{ $_ := set . "keys" list }}{{ end -}}
+{{- end -}}
 # A refusal is final, and the program itself retries whatever may pass.
 backoffLimit: 0
 template:
@@ -57,6 +66,7 @@ template:
       app: {{ $release.name }}-job
       parley-client: "true"
       {{- include "parley.texts" .root.Values.podLabels | indent 6 }}
+    {{- include "parley.annotations" (list .root.Values.jobPodAnnotations 4) }}
   spec:
     restartPolicy: Never
     serviceAccountName: {{ .account }}

@@ -58,7 +58,8 @@ tls: {secret: {{ $name }}-tls, value: "", keys: [tls.crt, tls.key, ca.crt]}
 hosts:
   - "*.{{ $name }}-members.{{ .Release.Namespace }}.svc"
   - localhost
-  {{- range concat (list $name $service (printf "%s.svc" $service) (printf "%s.svc.%s" $service .Values.clusterDomain)) .Values.tls.hosts }}
+  {{- $serviceNames := list $name $service (printf "%s.svc" $service) (printf "%s.svc.%s" $service .Values.clusterDomain) }}
+  {{- range concat $serviceNames (.Values.tls.hosts | default list) }}
   - {{ . | quote }}
   {{- end }}
 dataClaim: {{- include "parley.claim" .Values.storage | nindent 2 }}
@@ -68,7 +69,7 @@ backupClaim: {{- include "parley.claim" .Values.backup | nindent 2 }}
 backupClaim: {}
 {{- end }}
 restore:
-  backup: {{ .Values.restore.backup | quote }}
+  backup: {{ .Values.restore.backup | default "" | quote }}
   claim: {{ .Values.restore.claim | default (include "parley.backupsClaim" .) | quote }}
 tokens: { {{- if .Values.backup.enabled }}backup: manage cluster, {{ end }}{{ if .Values.monitoring.enabled }}metrics: read cluster{{ end -}} }
 settings: {{ include "parley.settings" (dict "prefix" "" "map" .Values.settings) | fromYaml | toJson }}

@@ -10,6 +10,9 @@ spec:
   schedule: {{ .Values.backup.schedule | quote }}
   concurrencyPolicy: Forbid
   jobTemplate:
+    {{- with .Values.jobAnnotations }}
+    metadata: {{- include "parley.annotations" (list . 6) }}
+    {{- end }}
     spec:
       backoffLimit: 3
       template:
@@ -18,6 +21,7 @@ spec:
             app: {{ $name }}-backup
             parley-client: "true"
             {{- include "parley.texts" .Values.podLabels | indent 12 }}
+          {{- include "parley.annotations" (list .Values.jobPodAnnotations 10) }}
         spec:
           restartPolicy: Never
           automountServiceAccountToken: false

@@ -41,6 +41,9 @@ spec:
   concurrencyPolicy: Replace
   successfulJobsHistoryLimit: 1
   jobTemplate:
+    {{- with .Values.jobAnnotations }}
+    metadata: {{- include "parley.annotations" (list . 6) }}
+    {{- end }}
     spec:
       {{- include "parley.step" (dict "root" . "step" "renew" "account" (print $name "-renew")) | nindent 6 }}
 {{- end }}

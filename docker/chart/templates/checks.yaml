@@ -1,6 +1,10 @@
 {{- /* Refuses what values.schema.json cannot express. Without a cluster, lookup finds nothing; the Job "prepare" checks the Secrets then. */}}
 {{- $release := include "parley.release" . | fromYaml }}
 
+{{- if eq (toString .Values.enabled) "false" }}
+{{- fail (printf "enabled is false, which takes effect only if a parent chart's dependency has 'condition: %s.enabled'" .Chart.Name) }}
+{{- end }}
+
 {{- if or (lt (int .Values.replicas) 3) (eq (int .Values.replicas) 4) }}
 {{- fail (printf "replicas is %d, but must be 3, or 5 and more: fewer than three voters survive no failure, and four no more than three do" (int .Values.replicas)) }}
 {{- end }}
@@ -15,8 +19,13 @@
 {{- fail "restore.claim is set without restore.backup, so the cluster would begin empty" }}
 {{- end }}
 {{- range list "app" "parley-client" }}
-{{- if hasKey $.Values.podLabels . }}
+{{- if hasKey ($.Values.podLabels | default dict) . }}
 {{- fail (printf "podLabels.%s cannot be set, because the chart selects its pods by that label" .) }}
+{{- end }}
+{{- end }}
+{{- range $key, $_ := .Values.jobAnnotations }}
+{{- if hasPrefix "helm.sh/hook" $key }}
+{{- fail (printf "jobAnnotations.%s cannot be set, because the chart depends on the order of its Jobs" $key) }}
 {{- end }}
 {{- end }}
 
@@ -34,11 +43,13 @@
 
 {{- /* Every namespace has this ConfigMap, so finding it shows that lookup works. */}}
 {{- if lookup "v1" "ConfigMap" .Release.Namespace "kube-root-ca.crt" }}
+{{- if not .Values.skipExistenceChecks }}
+{{- $hint := "if this release creates it, set skipExistenceChecks" }}
 {{- range $source := list $release.cluster $release.key $release.admin $release.tls }}
 {{- if and $source.value $source.keys }}
 {{- $secret := lookup "v1" "Secret" $.Release.Namespace $source.secret }}
 {{- if not $secret }}
-{{- fail (printf "%s: the Secret %s does not exist in the namespace %s" $source.value $source.secret $.Release.Namespace) }}
+{{- fail (printf "%s: the Secret %s does not exist in the namespace %s; %s" $source.value $source.secret $.Release.Namespace $hint) }}
 {{- end }}
 {{- range $source.keys }}
 {{- if not (dig "data" . "" $secret) }}
@@ -50,7 +61,8 @@
 
 {{- with .Values.backup.existingClaim }}
 {{- if not (lookup "v1" "PersistentVolumeClaim" $.Release.Namespace .) }}
-{{- fail (printf "backup.existingClaim: the PersistentVolumeClaim %s does not exist" .) }}
+{{- fail (printf "backup.existingClaim: the PersistentVolumeClaim %s does not exist; %s" . $hint) }}
+{{- end }}
 {{- end }}
 {{- end }}
 
@@ -59,8 +71,9 @@
 {{- if ne (include "parley.gibibytes" $claim.resources.requests.storage) (include "parley.gibibytes" $.Values.storage.size) }}
 {{- fail (printf "storage.size is %s, but the release has %s, and Kubernetes cannot change that in a StatefulSet; see 'Scale' in docker/README.md" $.Values.storage.size $claim.resources.requests.storage) }}
 {{- end }}
-{{- if ne ($claim.storageClassName | default "") $.Values.storage.className }}
-{{- fail (printf "storage.className is %q, but the release has %q; to move the data, restore a backup into a new release" $.Values.storage.className ($claim.storageClassName | default "")) }}
+{{- $class := $.Values.storage.className | default "" }}
+{{- if ne ($claim.storageClassName | default "") $class }}
+{{- fail (printf "storage.className is %q, but the release has %q; to move the data, restore a backup into a new release" $class ($claim.storageClassName | default "")) }}
 {{- end }}
 {{- end }}
 

@@ -39,6 +39,7 @@ metadata:
     helm.sh/hook: {{ $events }}
     helm.sh/hook-delete-policy: {{ $cleanup }}
     helm.sh/hook-output-log-policy: hook-failed
+    {{- include "parley.texts" $.Values.jobAnnotations | indent 4 }}
 spec:
   ttlSecondsAfterFinished: 600
   {{- $job | nindent 2 }}

@@ -21,9 +21,7 @@ spec:
       labels:
         app: {{ $name }}
         {{- include "parley.texts" .Values.podLabels | indent 8 }}
-      {{- with .Values.podAnnotations }}
-      annotations: {{- include "parley.texts" . | indent 8 }}
-      {{- end }}
+      {{- include "parley.annotations" (list .Values.podAnnotations 6) }}
     spec:
       {{- include "parley.pod" . | nindent 6 }}
       automountServiceAccountToken: false
@@ -151,6 +149,9 @@ spec:
         - {{ toJson . }}
         {{- end }}
   volumeClaimTemplates:
-    - metadata:
+    # Kubernetes adds the first two fields, and Argo CD would report their absence as a difference.
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
         name: data
       spec: {{- include "parley.claim" .Values.storage | nindent 8 }}

@@ -12,6 +12,7 @@ metadata:
     helm.sh/hook-weight: "1"
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
     helm.sh/hook-output-log-policy: hook-succeeded,hook-failed
+    {{- include "parley.texts" .Values.jobAnnotations | indent 4 }}
 spec:
   backoffLimit: 0
   # A finished pod keeps its claims from being deleted.
@@ -21,6 +22,7 @@ spec:
       labels:
         app: {{ $release.name }}-job
         {{- include "parley.texts" .Values.podLabels | indent 8 }}
+      {{- include "parley.annotations" (list .Values.jobPodAnnotations 6) }}
     spec:
       restartPolicy: Never
       automountServiceAccountToken: false

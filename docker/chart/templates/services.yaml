@@ -27,9 +27,7 @@ metadata:
   name: {{ $name }}
   namespace: {{ .Release.Namespace | quote }}
   labels: {app: {{ $name }}}
-  {{- with .Values.service.annotations }}
-  annotations: {{- include "parley.texts" . | indent 4 }}
-  {{- end }}
+  {{- include "parley.annotations" (list .Values.service.annotations 2) }}
 spec:
   type: {{ .Values.service.type }}
   selector: {app: {{ $name }}}

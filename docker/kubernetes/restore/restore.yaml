@@ -1,4 +1,5 @@
-# The claim that the StatefulSet would create for its first pod.
+# The claim that the StatefulSet would create for its first pod with the default size and class. The manual's commands derive the claim
+# from your own StatefulSet instead, and leave this one out.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:

@@ -47,14 +47,24 @@ the_released_manifests_are_upgraded() {
   in_own_namespace released upgrade_from_d2b292a0
 }
 
+patch_volume_size() { # size
+  cat >>kustomization.yaml <<END
+patches:
+  - target: {kind: StatefulSet}
+    patch: '[{"op": "replace", "path": "/spec/volumeClaimTemplates/0/spec/resources/requests/storage", "value": "$1"}]'
+END
+}
+
 install_and_restore_manifests() {
   mkdir parley/docker restore && cp -r "$root/docker/kubernetes" parley/docker && write_kustomization "${PARLEY_TAG:-latest}" \
     && { grep ^images kustomization.yaml && echo 'resources: [../parley/docker/kubernetes/restore]'; } >restore/kustomization.yaml \
+    && patch_volume_size 7Gi \
     && manual docker/README.md 'Kubernetes without Helm' && manual docker/README.md 'Store a secret' && manual docker/README.md Components \
     && echo 'components: [parley/docker/kubernetes/backup, parley/docker/kubernetes/backups-claim]' >>kustomization.yaml \
     && kubectl apply -k . \
     && kubectl create job backup --from cronjob/parley-backup && kubectl wait --for condition=Complete job/backup --timeout 5m \
-    && manual docker/README.md 'Restore without Helm' && eventually prints '3 3 3' membership && prints hunter2 stored_secret parley-2
+    && manual docker/README.md 'Restore without Helm' && eventually prints '3 3 3' membership && prints hunter2 stored_secret parley-2 \
+    && prints '7Gi 7Gi 7Gi' kubectl get pvc --selector app=parley -o 'jsonpath={.items[*].spec.resources.requests.storage}'
 }
 
 the_manifests_install_and_restore() {

@@ -135,8 +135,8 @@ final class ReleasePreparation {
                     + " the claim " + claim + ". Create the Secret from your copy, with the key "
                     + source.keys().getFirst() + ", or delete the claim if you do not need its data."));
         } else if (!source.keys().isEmpty()) {
-            // cert-manager's Secret has no keys to check, because it only appears after the installation.
-            problems.add(subject + " does not exist");
+            // The chart lists no keys for a Secret that appears only after this Job, such as cert-manager's.
+            problems.add(subject + " does not exist; if this release creates it, set skipExistenceChecks");
         }
     }
 
