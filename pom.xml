@@ -13,6 +13,7 @@
     <module>store</module>
     <module>coordination</module>
     <module>http/client</module>
+    <module>http/spring-boot-starter</module>
     <module>http/server</module>
     <module>http/node</module>
     <module>http/cli</module>
@@ -514,6 +515,24 @@
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
           <version>3.6.4</version>
+        </plugin>
+        <!-- Users do not have the parent POM, so the jar and the archive get a POM that stands alone. -->
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>flatten-maven-plugin</artifactId>
+          <version>1.7.3</version>
+          <executions>
+            <execution>
+              <phase>prepare-package</phase>
+              <goals>
+                <goal>flatten</goal>
+              </goals>
+              <configuration>
+                <flattenMode>oss</flattenMode>
+                <outputDirectory>${project.build.directory}</outputDirectory>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <!-- 4 and later need Maven 3.9. -->
         <plugin>

@@ -35,6 +35,7 @@ class SourceLayoutTest {
                         "http/node",
                         "http/cli",
                         "http/client",
+                        "http/spring-boot-starter",
                         "consistency-tests")
                 .map(module -> REPOSITORY.resolve(module).resolve("src/main/java"))
                 .flatMap(SourceLayoutTest::filesBelow)

@@ -1,0 +1,115 @@
+package dev.parley.spring;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.PropertyEditorRegistry;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.core.convert.ConversionService;
+import org.springframework.core.env.MutablePropertySources;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.PropertySourcesPropertyResolver;
+
+/** Spring's environment with one version of the layers, which the running service need not have. */
+final class EnvironmentSnapshot {
+    private final List<PropertySource<?>> sources;
+    private final List<ConfigurationPropertySource> relaxed = new ArrayList<>();
+
+    /** @param sources strongest first */
+    EnvironmentSnapshot(List<PropertySource<?>> sources) {
+        this.sources = sources;
+        ConfigurationPropertySources.from(sources).forEach(relaxed::add);
+    }
+
+    Binder binder(List<ConversionService> conversions, Consumer<PropertyEditorRegistry> editors) {
+        var placeholders = new PropertySourcesPlaceholdersResolver(asSources(this::lookUp));
+        return new Binder(relaxed, placeholders, conversions, editors, null, null);
+    }
+
+    /** @throws IllegalArgumentException if a placeholder has no value or is circular; the message may quote values */
+    String resolve(String text) {
+        return new PropertySourcesPropertyResolver(asSources(this::lookUp)).resolveRequiredPlaceholders(text);
+    }
+
+    /** Returns the properties that a text refers to, directly or indirectly. Random values are left out, because they always differ. */
+    Map<String, Object> references(String text) {
+        Map<String, Object> references = new HashMap<>();
+        try {
+            new PropertySourcesPropertyResolver(asSources(
+                            name -> name.startsWith("random.") ? "" : references.computeIfAbsent(name, this::lookUp)))
+                    .resolvePlaceholders(text);
+        } catch (IllegalArgumentException circular) {
+            // The references so far include the cycle. Whoever uses the text reports it.
+        }
+        return references;
+    }
+
+    boolean hasExpression(String text) {
+        return text.contains("#{")
+                || references(text).values().stream()
+                        .anyMatch(value -> value.toString().contains("#{"));
+    }
+
+    Stream<ConfigurationPropertyName> names() {
+        return relaxed.stream()
+                .flatMap(source ->
+                        source instanceof IterableConfigurationPropertySource names ? names.stream() : Stream.empty());
+    }
+
+    /** Returns all that decides the effective value of a property, for a comparison with another snapshot. */
+    List<Object> fingerprint(ConfigurationPropertyName name) {
+        for (int rank = 0; rank < relaxed.size(); rank++) {
+            ConfigurationProperty property = relaxed.get(rank).getConfigurationProperty(name);
+            if (property != null) {
+                String text = property.getValue().toString();
+                // Spring takes a whole list from one source, so a list can change while each index keeps its value.
+                boolean isInList =
+                        IntStream.range(0, name.getNumberOfElements()).anyMatch(name::isNumericIndex);
+                return List.of(text, text.contains("${") ? references(text) : Map.of(), isInList ? rank : 0);
+            }
+        }
+        return List.of();
+    }
+
+    /** As in Spring Boot's environment, only a name in the canonical form finds other spellings. */
+    private @Nullable Object lookUp(String name) {
+        ConfigurationPropertyName canonical = ConfigurationPropertyName.ofIfValid(name);
+        if (canonical != null) {
+            for (ConfigurationPropertySource source : relaxed) {
+                ConfigurationProperty property = source.getConfigurationProperty(canonical);
+                if (property != null) {
+                    return property.getValue();
+                }
+            }
+        }
+        return sources.stream()
+                .map(source -> source.getProperty(name))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static MutablePropertySources asSources(Function<String, @Nullable Object> lookUp) {
+        var single = new MutablePropertySources();
+        single.addFirst(new PropertySource<Object>("snapshot") {
+            @Override
+            public @Nullable Object getProperty(String property) {
+                return lookUp.apply(property);
+            }
+        });
+        return single;
+    }
+}

@@ -1,0 +1,142 @@
+package dev.parley.spring;
+
+import dev.parley.client.PropertyLayers;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.env.OriginTrackedMapPropertySource;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.MutablePropertySources;
+import org.springframework.core.env.PropertySource;
+
+/** One property source for each layer of the service. All of them change at the same moment. */
+final class LayerSources {
+    static final PropertyLayers NONE = new PropertyLayers(List.of(), Set.of());
+
+    private static final String NAME_PREFIX = "parley:";
+    private static final String SHARED = "application";
+    private static final int SECRETS_MAX = 10_000;
+
+    private final ConfigurableEnvironment environment;
+    private final Set<String> sourceNames = new HashSet<>();
+    private final Set<String> earlyReads = ConcurrentHashMap.newKeySet();
+    private final Set<String> secrets = ConcurrentHashMap.newKeySet();
+    private volatile boolean recordsReads = true;
+    private volatile Contents contents = Contents.of(NONE);
+
+    private record Contents(PropertyLayers layers, Map<String, Map<String, Object>> bySource) {
+        static Contents of(PropertyLayers layers) {
+            Map<String, Map<String, Object>> bySource = new HashMap<>();
+            for (PropertyLayers.Layer layer : layers.layers()) {
+                Map<String, Object> values = new LinkedHashMap<>();
+                layer.properties().forEach(property -> values.put(property.name(), property.value()));
+                bySource.put(NAME_PREFIX + layer.prefix(), values);
+            }
+            return new Contents(layers, bySource);
+        }
+
+        Map<String, Object> values(String source) {
+            return bySource.getOrDefault(source, Map.of());
+        }
+    }
+
+    LayerSources(ConfigurableEnvironment environment) {
+        this.environment = environment;
+    }
+
+    /** Whether the environment has layers already, as that of a child application does. */
+    boolean areInstalled() {
+        return environment.getPropertySources().contains(NAME_PREFIX + SHARED + "/_base/");
+    }
+
+    /** @param overridesAll whether the layers rank above all other sources, and not at the position of the import */
+    void install(String application, List<String> profiles, boolean overridesAll) {
+        MutablePropertySources sources = environment.getPropertySources();
+        for (String profile :
+                Stream.concat(Stream.of("_base"), profiles.stream()).toList()) {
+            for (String owner : List.of(SHARED, application)) {
+                var source = new LayerView(NAME_PREFIX + owner + "/" + profile + "/");
+                sourceNames.add(source.getName());
+                if (overridesAll) {
+                    sources.addFirst(source);
+                } else {
+                    sources.addAfter(profile.equals("_base") ? ParleyImport.BASE : ParleyImport.PROFILES, source);
+                }
+            }
+        }
+    }
+
+    PropertyLayers get() {
+        return contents.layers();
+    }
+
+    void set(PropertyLayers layers) {
+        layers.secrets().stream()
+                .filter(secret -> !secret.isEmpty() && secrets.size() < SECRETS_MAX)
+                .forEach(secrets::add);
+        contents = Contents.of(layers);
+    }
+
+    /** Earlier secrets count too, because a bean that needs a restart still has them. Beyond the limit, every text counts as secret. */
+    boolean containsSecret(String text) {
+        return secrets.size() >= SECRETS_MAX || secrets.stream().anyMatch(text::contains);
+    }
+
+    /** Returns the environment's sources as they would be with these layers. */
+    List<PropertySource<?>> with(PropertyLayers layers) {
+        Contents candidate = Contents.of(layers);
+        List<PropertySource<?>> sources = new ArrayList<>();
+        for (PropertySource<?> source : environment.getPropertySources()) {
+            String name = source.getName();
+            if (sourceNames.contains(name)) {
+                sources.add(new OriginTrackedMapPropertySource(name, candidate.values(name), true));
+            } else if (!ConfigurationPropertySources.isAttachedConfigurationPropertySource(source)) {
+                sources.add(source);
+            }
+        }
+        return sources;
+    }
+
+    /** Returns the names that were looked up before the first call of this method, including those without a value. */
+    Set<ConfigurationPropertyName> earlyReads() {
+        recordsReads = false;
+        return earlyReads.stream()
+                .map(name -> ConfigurationPropertyName.adapt(name, '.'))
+                .collect(Collectors.toSet());
+    }
+
+    private final class LayerView extends EnumerablePropertySource<LayerSources> {
+        LayerView(String name) {
+            super(name, LayerSources.this);
+        }
+
+        @Override
+        public String[] getPropertyNames() {
+            return contents.values(getName()).keySet().toArray(String[]::new);
+        }
+
+        @Override
+        public boolean containsProperty(String property) {
+            return getProperty(property) != null;
+        }
+
+        @Override
+        public @Nullable Object getProperty(String property) {
+            if (recordsReads) {
+                earlyReads.add(property);
+            }
+            return contents.values(getName()).get(property);
+        }
+    }
+}
