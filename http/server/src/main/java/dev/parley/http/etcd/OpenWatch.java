@@ -91,6 +91,11 @@ final class OpenWatch {
         end.run();
     }
 
+    /** A client resumes after the revision of a progress notification, so that revision must not lead it back before the watch's start. */
+    boolean canResumeAfter(long revision) {
+        return cursor.next() - 1 <= revision;
+    }
+
     /** Whether its client wants to hear that nothing happened. */
     boolean isSilent(long now, Duration interval) {
         return wantsProgress && now - sentNanos >= interval.toNanos();

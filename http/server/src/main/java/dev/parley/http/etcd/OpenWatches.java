@@ -233,7 +233,10 @@ final class OpenWatches {
                 return next; // the result of a check wakes its watch, and the progress follows then
             } else if (!wakeThoseBehind(newest)) {
                 progressAsked = false;
-                next.add(messages.progressOfAll(newest));
+                // Like etcd, this drops the request while a watch starts in the future.
+                if (byId.values().stream().allMatch(watch -> watch.canResumeAfter(newest))) {
+                    next.add(messages.progressOfAll(newest));
+                }
             }
         }
     }
@@ -305,7 +308,7 @@ final class OpenWatches {
     /** @param revision up to which the watch has sent everything */
     private void notifyIfSilent(OpenWatch watch, long revision, List<WatchResponse> into) {
         long now = nanos.getAsLong();
-        if (watch.isSilent(now, progressInterval)) {
+        if (watch.isSilent(now, progressInterval) && watch.canResumeAfter(revision)) {
             watch.sentNanos = now;
             into.add(messages.progress(watch.id, revision));
         }

@@ -129,6 +129,24 @@ class OpenWatchesTest {
         assertEquals(0, replica.waiting(Keyspace.KV));
     }
 
+    @Test
+    void progressNeverLeadsAClientBackBeforeTheStartOfItsWatch() {
+        long id = watch("a", put("other", 1) + 2);
+        skippedNanos.addAndGet(PROGRESS_INTERVAL.toNanos());
+        watches.askForProgress();
+        assertEquals(List.of(), drain());
+
+        long beforeStart = put("other", 1);
+        watches.askForProgress();
+        List<WatchResponse> progress = drain();
+
+        assertEquals(
+                List.of(id, -1L),
+                progress.stream().map(WatchResponse::getWatchId).toList());
+        progress.forEach(
+                response -> assertEquals(beforeStart, response.getHeader().getRevision()));
+    }
+
     /** A watch of the model, with the revisions that it has yet to receive. */
     private record Expected(String prefix, long from, Queue<Long> due) {
         void written(long revision, String key) {
