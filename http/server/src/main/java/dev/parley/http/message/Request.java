@@ -59,6 +59,12 @@ public class Request {
         /** Whether the client has closed the connection. Never blocks. Allowed only when the whole body has been read. */
         boolean isGone();
 
+        /**
+         * Runs the listener at most once, when {@link #isGone} may have become true. A later call replaces the listener, which must not
+         * block. This is only a hint, so the caller still has to check from time to time.
+         */
+        default void whenPossiblyGone(Runnable listener) {}
+
         /** Where it is, or the proxy before it; empty when nobody knows. */
         default String address() {
             return "";
@@ -116,6 +122,11 @@ public class Request {
     /** Whether the client closed the connection, see {@link Client#isGone}. */
     public boolean isClientGone() {
         return client.isGone();
+    }
+
+    /** See {@link Client#whenPossiblyGone}. */
+    public void whenClientPossiblyGone(Runnable listener) {
+        client.whenPossiblyGone(listener);
     }
 
     /** See {@link Client#address}. */

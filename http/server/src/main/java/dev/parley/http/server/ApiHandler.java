@@ -231,6 +231,15 @@ final class ApiHandler extends Handler.Wrapper {
             }
         }
 
+        @Override
+        public void whenPossiblyGone(Runnable listener) {
+            ClientEndPoint.of(request).ifPresent(connection -> {
+                connection.onUnexpectedInput(listener);
+                org.eclipse.jetty.server.Request.addCompletionListener(
+                        request, failure -> connection.forgetInputListener());
+            });
+        }
+
         /** Says why a body cannot be read in words that the client understands. */
         private static final class Body extends FilterInputStream {
             Body(InputStream in) {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.eclipse.jetty.http2.ErrorCode;
@@ -48,6 +49,7 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
     /** See {@link #expectNoInput}. */
     private int readsToSkip;
 
+    private final AtomicReference<@Nullable Runnable> inputListener = new AtomicReference<>();
     private volatile boolean isAdmitted;
     private final List<Runnable> atEnd = new ArrayList<>(2);
     private boolean ended;
@@ -182,7 +184,11 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
         hasTurn = true;
         Runnable task = withoutHandOver(super.onSelected());
         if (!isFillInterested()) {
-            return isWriteInterested() ? task : null;
+            if (isWriteInterested()) {
+                return task;
+            }
+            notifyInputListener();
+            return null;
         }
         if (task != null && Invocable.getInvocationType(task) == InvocationType.NON_BLOCKING) {
             // The selector runs this task itself, so it does not find the same input again.
@@ -190,6 +196,23 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
             staysWatched = true;
         }
         return task;
+    }
+
+    /** Runs the listener once, when the connection closes or gets input that nobody is reading, which is usually the client's hang-up. */
+    void onUnexpectedInput(Runnable listener) {
+        inputListener.set(listener);
+        needsFillInterest();
+    }
+
+    void forgetInputListener() {
+        inputListener.set(null);
+    }
+
+    private void notifyInputListener() {
+        Runnable listener = inputListener.getAndSet(null);
+        if (listener != null) {
+            listener.run();
+        }
     }
 
     /** Declares that whatever is read from this connection is handled without blocking, although Jetty assumes otherwise. */
@@ -294,5 +317,6 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
             atEnd.clear();
         }
         releases.forEach(Runnable::run);
+        notifyInputListener();
     }
 }

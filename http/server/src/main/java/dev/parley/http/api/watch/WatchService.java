@@ -66,6 +66,8 @@ public record WatchService(Replica replica, WatcherRegistry watches, Environment
         if (wait.isPresent()) {
             return request.waits().during(() -> new WatchPoll(parts, range, feed).answer(wait.get()));
         }
-        return read.mark(Answer.of(200)).events(new WatchStream(parts, range, feed, snapshot));
+        var stream = new WatchStream(parts, range, feed, snapshot);
+        request.whenClientPossiblyGone(stream::checkClientSoon);
+        return read.mark(Answer.of(200)).events(stream);
     }
 }

@@ -15,6 +15,7 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -48,6 +49,7 @@ final class WatchStream implements Answer.Stream {
     private final Optional<WatchSnapshot> snapshot;
     private final JsonWriter json = new JsonWriter(IDLE_BYTES_MAX);
     private final Watcher watcher;
+    private final AtomicBoolean mustCheckClient = new AtomicBoolean();
     private boolean begun;
     private long writtenNanos;
 
@@ -82,10 +84,16 @@ final class WatchStream implements Answer.Stream {
             if (!writeWhatIsThere(out)) {
                 return false;
             }
+            if (mustCheckClient.getAndSet(false) && parts.clientGone().getAsBoolean()) {
+                return false;
+            }
             Duration silence = Duration.ofNanos(parts.nanos().getAsLong() - writtenNanos);
             Duration left = parts.silenceMax().minus(silence);
             if (left.isPositive()) {
                 watcher.rest(parts.replica(), left, again);
+                if (mustCheckClient.get()) {
+                    watcher.wake(); // the hint came too early to end the rest
+                }
                 return true;
             }
             if (parts.clientGone().getAsBoolean()) {
@@ -97,6 +105,12 @@ final class WatchStream implements Answer.Stream {
         json.ascii("event: closing\ndata: {}\n\n");
         flush(out);
         return false;
+    }
+
+    /** Ends the stream without waiting for the next bookmark if the client has hung up. Any thread; does not block. */
+    void checkClientSoon() {
+        mustCheckClient.set(true);
+        watcher.wake();
     }
 
     private boolean begin(OutputStream out) throws IOException {

@@ -3,6 +3,7 @@ package dev.parley.http.api.watch;
 import dev.parley.store.replica.Replica;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -20,6 +21,10 @@ public final class Watcher implements AutoCloseable {
     private volatile long delivered;
     private Thread waiting = NOBODY;
     private Optional<Runnable> resting = Optional.empty();
+
+    /** The wait of the last rest. It is a future because a rest can end before the replica has returned its registration. */
+    private CompletableFuture<Replica.Registration> lastWait = new CompletableFuture<>();
+
     private Replica.Change told = new Replica.Change(true, 0);
 
     Watcher(WatcherRegistry.Entry entry, WatchFeed feed, BooleanSupplier stopping, Consumer<Watcher> closed) {
@@ -73,13 +78,15 @@ public final class Watcher implements AutoCloseable {
      */
     void rest(Replica replica, Duration timeout, Runnable again) {
         long read = feed.readRevision(); // who goes on may be reading already
+        var wait = new CompletableFuture<Replica.Registration>();
         synchronized (this) {
             resting = Optional.of(again);
+            lastWait = wait;
         }
         if (stopping.getAsBoolean()) {
             wake();
         } else {
-            replica.awaitFirstChange(feed.keyspace(), feed.range(), read, timeout, this::goOn);
+            wait.complete(replica.awaitFirstChange(feed.keyspace(), feed.range(), read, timeout, this::goOn));
         }
     }
 
@@ -116,11 +123,14 @@ public final class Watcher implements AutoCloseable {
 
     /** Ends its wait, if it waits. Any thread. */
     void wake() {
+        CompletableFuture<Replica.Registration> wait;
         synchronized (this) {
+            wait = lastWait;
             if (waiting != NOBODY) {
                 waiting.interrupt();
             }
         }
+        var unused = wait.thenAccept(Replica.Registration::cancel);
         goOn(new Replica.Change(true, 0));
     }
 

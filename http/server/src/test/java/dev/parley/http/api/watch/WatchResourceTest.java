@@ -6,24 +6,30 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.http.api.maintenance.Checkpoints;
+import dev.parley.http.message.RequestLimits;
 import dev.parley.http.server.FixedReplica;
 import dev.parley.http.server.FixedView;
 import dev.parley.http.server.HttpReply;
+import dev.parley.http.server.MeteredReplica;
 import dev.parley.http.server.SseClient;
 import dev.parley.http.server.SseClient.Message;
 import dev.parley.http.server.TestServer;
+import dev.parley.store.data.Keyspace;
 import dev.parley.store.replica.Replica.Reading;
 import dev.parley.store.replica.Replica.Result;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -225,6 +231,38 @@ class WatchResourceTest {
         while (listed("w/listed").isPresent()) {
             assertTrue(System.nanoTime() < deadline, "still listed");
             put("w/listed", "to be written to nobody");
+            LockSupport.parkNanos(1_000_000);
+        }
+    }
+
+    @Test
+    void aHangUpEndsAnIdleStreamWithoutWaitingForABookmark() {
+        var replica = new MeteredReplica(server.node().replica());
+        try (TestServer silent = TestServer.listen(
+                replica,
+                List.of(),
+                Set.of(),
+                Checkpoints.NONE,
+                RequestLimits.AGREED,
+                Duration.ofHours(1),
+                TestServer.board())) {
+            for (int round = 0; round < 20; round++) {
+                try (SseClient client = SseClient.open(silent, "/v1/watch?key=w/idle")) {
+                    client.next();
+                    if (round % 2 == 0) { // in the other rounds, the hang-up races with the start of the wait
+                        await(() -> replica.waiting(Keyspace.KV) == 1);
+                    }
+                }
+                await(() -> silent.get("/v1/watches").json().get("count").asInt() == 0);
+                await(() -> replica.waiting(Keyspace.KV) == 0);
+            }
+        }
+    }
+
+    private static void await(BooleanSupplier condition) {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+        while (!condition.getAsBoolean()) {
+            assertTrue(System.nanoTime() < deadline, "timed out");
             LockSupport.parkNanos(1_000_000);
         }
     }
