@@ -42,10 +42,10 @@ public enum MemoryBudget {
     MEMTABLES(32, 48),
 
     /**
-     * Key ranges that scans found empty, the recently written keys that invalidate them, and the deleted ranges of the tables; a third each.
-     * Like the index of a table, the deleted ranges can always have one entry per page.
+     * Key ranges that scans found empty, the recently written keys that invalidate them, the deleted ranges of the tables, and the counts of
+     * key spans; a quarter each. Like the index of a table, the deleted ranges can always have one entry per page.
      */
-    EMPTY_RANGES(1, 6),
+    SCAN_SHORTCUTS(1, 6),
 
     /** The keys of recent changes, which new watches are compared with. */
     RECENT_CHANGES(1, 6),

@@ -40,7 +40,7 @@ final class DeletionSweep {
     /** More nodes than a page can have. */
     private static final int NODE_STEP_MAX = 1_024;
 
-    private static final long RANGES_BYTES_MAX = MemoryBudget.EMPTY_RANGES.bytes() / 3;
+    private static final long RANGES_BYTES_MAX = MemoryBudget.SCAN_SHORTCUTS.bytes() / 4;
 
     /** What a range takes on the heap besides the bytes of its bounds. */
     private static final int RANGE_BYTES = 104;

@@ -20,7 +20,7 @@ final class EmptyRanges {
     private static final int RANGES_MAX = 8_192;
 
     /** With long keys, fewer ranges are kept. */
-    private static final long RANGE_BYTES_MAX = MemoryBudget.EMPTY_RANGES.bytes() / 3;
+    private static final long RANGE_BYTES_MAX = MemoryBudget.SCAN_SHORTCUTS.bytes() / 4;
 
     /** So many values written last are remembered, for scans of a state from before them; a power of two. */
     private static final int WRITTEN_KEPT = 4_096;

@@ -68,10 +68,19 @@ final class LayeredMap implements MapView {
         return count[0];
     }
 
+    SpanCounts.LiveKeys liveKeys(long revision) {
+        return (from, to, visitor) -> scan(from, to, revision, false, found -> {
+            visitor.accept(found.key());
+            return true;
+        });
+    }
+
     private void scan(
             Keyspace keyspace, KeyRange range, long revision, boolean reverse, Predicate<VersionEntry> visitor) {
-        byte[] from = EncodedKeys.versionBound(keyspace, range.start());
-        byte[] to = end(keyspace, range);
+        scan(EncodedKeys.versionBound(keyspace, range.start()), end(keyspace, range), revision, reverse, visitor);
+    }
+
+    private void scan(byte[] from, byte[] to, long revision, boolean reverse, Predicate<VersionEntry> visitor) {
         if (Arrays.compareUnsigned(from, to) < 0) {
             new VersionScan(layers, from, to, Math.min(revision, revisionMax), reverse, empty, deleted, memtables())
                     .run(visitor);

@@ -30,7 +30,13 @@ final class LayeredState implements StateMap, ReadThrough {
      * @param active the snapshot of the active memtable at {@code position}
      */
     private record Published(
-            UUID store, Position position, UnchangedConfig config, Layers layers, Layer active, EmptyRanges empty) {}
+            UUID store,
+            Position position,
+            UnchangedConfig config,
+            Layers layers,
+            Layer active,
+            EmptyRanges empty,
+            SpanCounts counts) {}
 
     /** The revisions since which the configuration has not changed: with its roll-outs, and without them. */
     record UnchangedConfig(long any, long stable) {}
@@ -67,7 +73,8 @@ final class LayeredState implements StateMap, ReadThrough {
                 new UnchangedConfig(position.revision(), position.revision()),
                 layers,
                 layers.active().snapshot(),
-                new EmptyRanges(position.revision()));
+                new EmptyRanges(position.revision()),
+                new SpanCounts(position.revision()));
     }
 
     private static LayeredMap newest(Published state) {
@@ -90,6 +97,7 @@ final class LayeredState implements StateMap, ReadThrough {
         byte[] encoded = writing().put(keyspace, key, version);
         hasUnpublishedConfig |= keyspace == Keyspace.CONFIG || keyspace == Keyspace.CONFIG_TRAIL;
         hasUnpublishedStableConfig |= keyspace == Keyspace.CONFIG;
+        published.counts().written(encoded, version);
         if (version instanceof Version.Live) {
             published.empty().written(encoded);
         }
@@ -135,7 +143,13 @@ final class LayeredState implements StateMap, ReadThrough {
         hasUnpublishedStableConfig = false;
         hasUnpublishedConfig = false;
         published = new Published(
-                published.store(), position, config, layers, layers.active().snapshot(), published.empty());
+                published.store(),
+                position,
+                config,
+                layers,
+                layers.active().snapshot(),
+                published.empty(),
+                published.counts());
         whole = true;
     }
 
@@ -163,6 +177,7 @@ final class LayeredState implements StateMap, ReadThrough {
                         shown.layers(),
                         shown.active(),
                         shown.empty(),
+                        shown.counts(),
                         damage -> damaged.accept(shown.store(), damage));
             }
             if (shown == published) {
@@ -179,7 +194,13 @@ final class LayeredState implements StateMap, ReadThrough {
         // A flush or merge can finish in the middle of an entry, whose cells a new snapshot would expose.
         Layer active = whole ? layers.active().snapshot() : published.active();
         replace(new Published(
-                published.store(), published.position(), published.config(), layers, active, published.empty()));
+                published.store(),
+                published.position(),
+                published.config(),
+                layers,
+                active,
+                published.empty(),
+                published.counts()));
     }
 
     /** Goes on with another state, see the constructor. Open views keep the former one. */

@@ -9,7 +9,9 @@ import dev.parley.store.data.Version;
 import dev.parley.store.storage.DamagedTables;
 import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StateView;
+import dev.parley.store.table.file.EncodedKeys;
 import dev.parley.store.table.file.Layer;
+import dev.parley.store.view.ClusterState;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -23,6 +25,7 @@ final class TableView implements StateView {
     private final LayeredState.UnchangedConfig config;
     private final Layers layers;
     private final LayeredMap map;
+    private final SpanCounts counts;
     private final Consumer<String> damaged;
     private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -31,6 +34,7 @@ final class TableView implements StateView {
      *
      * @param active the snapshot of their active memtable that was taken at {@code position}
      * @param empty of the state that they hold
+     * @param counts of the same state
      * @param damaged told of what does not verify
      */
     TableView(
@@ -40,11 +44,13 @@ final class TableView implements StateView {
             Layers layers,
             Layer active,
             EmptyRanges empty,
+            SpanCounts counts,
             Consumer<String> damaged) {
         this.store = store;
         this.position = position;
         this.config = config;
         this.layers = layers;
+        this.counts = counts;
         this.damaged = damaged;
         this.map = new LayeredMap(layers.withActive(active), position.revision(), empty, layers.deleted());
     }
@@ -96,7 +102,16 @@ final class TableView implements StateView {
 
     @Override
     public long count(Keyspace keyspace, KeyRange range, long revision) {
-        return read(tables -> tables.count(keyspace, range, revision));
+        long visible = Math.min(revision, position.revision());
+        if (keyspace != Keyspace.KV || isCompacted(visible)) {
+            return read(tables -> tables.count(keyspace, range, visible));
+        }
+        byte[] from = EncodedKeys.versionBound(keyspace, range.start());
+        return read(tables -> counts.count(from, LayeredMap.end(keyspace, range), visible, tables.liveKeys(visible)));
+    }
+
+    private boolean isCompacted(long revision) {
+        return revision < position.revision() && revision < ClusterState.compactionRevision(this);
     }
 
     @Override

@@ -254,7 +254,7 @@ final class EmptyRangesTest {
                 .filter(start -> ranges.reach(start, 1, false).isPresent())
                 .count();
 
-        assertEquals(MemoryBudget.EMPTY_RANGES.bytes() / 3 / (2 * 1_024), kept);
+        assertEquals(MemoryBudget.SCAN_SHORTCUTS.bytes() / 4 / (2 * 1_024), kept);
     }
 
     private static byte[] longBound(int number) {

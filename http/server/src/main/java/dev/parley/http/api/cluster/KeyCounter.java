@@ -9,7 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counts the keys for the metrics. That reads every key, so it runs in the background and for at most a hundredth of the time, and the
+ * Counts the keys for the metrics. That can read every key, so it runs in the background and for at most a hundredth of the time, and the
  * count of a large store lags behind. Thread-safe.
  */
 final class KeyCounter {

@@ -144,14 +144,9 @@ public final class KeyListResource implements Resource {
     }
 
     private static Answer count(OpenRead read, KeyRange range) {
-        long[] count = {0};
-        read.scan(range, false, (key, version) -> {
-            count[0]++;
-            return true;
-        });
         JsonWriter json = new JsonWriter(64);
         json.object().name("revision").number(read.revision());
-        json.name("count").number(count[0]).end();
+        json.name("count").number(read.count(range)).end();
         return read.mark(Answer.json(200, json));
     }
 

@@ -78,6 +78,10 @@ public final class OpenRead implements AutoCloseable {
         }
     }
 
+    public long count(KeyRange range) {
+        return range.isEmpty() ? 0 : entries.count(Keyspace.KV, range, revision);
+    }
+
     public StateView view() {
         return view;
     }
