@@ -18,7 +18,6 @@ import dev.parley.store.data.StateMap;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.data.Version.Live;
 import dev.parley.store.proof.HashingStateMap;
-import dev.parley.store.state.Guards.Guard;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.ClusterEvents;
 import dev.parley.store.view.ClusterState;
@@ -38,7 +37,7 @@ final class BatchContext {
     private final long atMillis;
     private final List<RevisionRecord> revisions = new ArrayList<>();
     private long revision;
-    private Optional<List<Guard>> guards = Optional.empty();
+    private Optional<GuardIndex> guards;
     private Optional<Access.State> access;
     private Optional<QuotaBook> quotas = Optional.empty();
     private final RightsCache rights;
@@ -53,6 +52,7 @@ final class BatchContext {
         this.rights = rights;
         this.revision = ClusterState.revision(map);
         this.access = rights.stateAt(revision);
+        this.guards = rights.guardsAt(revision);
         this.map = new HashingStateMap(map, revision);
         this.index = index;
         this.node = node;
@@ -122,10 +122,10 @@ final class BatchContext {
         ClusterEvents.add(map, moment, name, about, origin, fields.toArray(ClusterEvents.Field[]::new));
     }
 
-    /** Read once per batch, because nearly every command must look at them. */
-    List<Guard> guards() {
+    /** Read only after a change, because nearly every command must look at them. */
+    GuardIndex guards() {
         if (guards.isEmpty()) {
-            guards = Optional.of(Guards.all(map, revision));
+            guards = Optional.of(new GuardIndex(Guards.all(map, revision)));
         }
         return guards.get();
     }
@@ -287,7 +287,7 @@ final class BatchContext {
         endQuotas();
         SystemKeys.putNumber(map, SystemKeys.REVISION, revision);
         map.end();
-        rights.keep(revision, access);
+        rights.keep(revision, access, guards);
     }
 
     /** Whether the stages of roll-outs need fresh evidence. */

@@ -21,6 +21,7 @@ import dev.parley.store.view.Leases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Guards make fences mandatory: a write below the prefix must bring a fence of the guard's lock. The cluster itself is
@@ -30,11 +31,7 @@ public final class Guards {
     private Guards() {}
 
     /** @param lock name of the lock whose holder may write below {@code prefix} */
-    public record Guard(String lock, String id, Bytes prefix) {
-        boolean guards(KeyRange written) {
-            return KeyRange.prefix(prefix).overlaps(written);
-        }
-    }
+    public record Guard(String lock, String id, Bytes prefix) {}
 
     /** The guards of a lock, in the order of their ids. */
     public static List<Guard> of(MapView view, String lock, long revision) {
@@ -59,19 +56,16 @@ public final class Guards {
 
     /** The refusal of a command that writes where a guard wants a fence and brings none of that lock. */
     static Optional<Outcome> refusal(BatchContext run, ClientCommand command, List<Fence> fences) {
-        List<Guard> guards = run.guards();
+        List<Guard> guards = run.guards().all();
         if (guards.isEmpty()) {
             return Optional.empty(); // every write comes through here, and most clusters have none
         }
-        List<Guard> asking = guards.stream()
-                .filter(guard -> fences.stream().noneMatch(fence -> isOf(fence, guard)))
-                .toList();
-        if (asking.isEmpty()) {
+        Predicate<Guard> lacksFence = guard -> fences.stream().noneMatch(fence -> isOf(fence, guard));
+        if (guards.stream().noneMatch(lacksFence)) {
             return Optional.empty();
         }
-        List<KeyRange> written = command.writes(new Found(run));
-        return asking.stream()
-                .filter(guard -> written.stream().anyMatch(guard::guards))
+        return run.guards().overlapping(command.writes(new Found(run))).stream()
+                .filter(lacksFence)
                 .findFirst()
                 .map(guard -> new Outcome.Guarded(guard.lock(), guard.prefix()));
     }

@@ -8,15 +8,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The mode of rights and what users may do, so that not every batch reads them from the tables again. It changes no outcome: each change
- * of a user, a role or the mode makes a revision and a new {@link Access.State}, at which all is forgotten. For the states of one log, on
- * one thread.
+ * The mode of rights, what users may do, and the guards, so that not every batch reads them from the tables again. It changes no outcome:
+ * each change of a user, a role or the mode makes a revision and a new {@link Access.State}, at which the rights are forgotten, and each
+ * change of a guard makes a revision too. For the states of one log, on one thread.
  */
 public final class RightsCache {
     private final Map<String, Rights> byUser = new HashMap<>();
     private long since;
 
     private Optional<Access.State> lastState = Optional.empty();
+    private Optional<GuardIndex> lastGuards = Optional.empty();
     private long lastRevision;
 
     /** Empty unless the last batch ended at this revision: a node that copied the tables of another has skipped batches. */
@@ -24,10 +25,16 @@ public final class RightsCache {
         return revision == lastRevision ? lastState : Optional.empty();
     }
 
-    /** @param state that at the end of a batch; empty when the batch has not read it */
-    void keep(long revision, Optional<Access.State> state) {
+    /** As {@link #stateAt}. */
+    Optional<GuardIndex> guardsAt(long revision) {
+        return revision == lastRevision ? lastGuards : Optional.empty();
+    }
+
+    /** Keeps what holds at the end of a batch. An argument is empty if the batch has not read it since its last change. */
+    void keep(long revision, Optional<Access.State> state, Optional<GuardIndex> guards) {
         lastRevision = revision;
         lastState = state;
+        lastGuards = guards;
     }
 
     /** @param state that of the map at this revision */
