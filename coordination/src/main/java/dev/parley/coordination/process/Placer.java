@@ -5,7 +5,6 @@ import dev.parley.store.command.PlacementCommand.NoteRedistribution;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
-import dev.parley.store.data.MapView;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.storage.StateView;
@@ -46,7 +45,7 @@ public final class Placer implements AutoCloseable {
     private static final int COMMANDS_MAX = 128;
 
     private final Replica replica;
-    private final Function<MapView, Set<String>> draining;
+    private final Function<List<LiveMember>, Set<String>> draining;
     private final LongSupplier nanos;
     private final RetrySchedule retries = new RetrySchedule();
     private final Thread thread = Thread.ofPlatform().daemon().name("placer").unstarted(this::run);
@@ -54,6 +53,8 @@ public final class Placer implements AutoCloseable {
     private final AtomicBoolean missed = new AtomicBoolean();
     private Optional<Looked> looked = Optional.empty();
     private CompletableFuture<Replica.Change> change = CompletableFuture.completedFuture(new Replica.Change(true, 0));
+    private List<LiveMember> members = List.of();
+    private long membersIndex = -1;
     private long nextScanNanos;
     private boolean redistributing;
     private volatile boolean closed;
@@ -62,10 +63,10 @@ public final class Placer implements AutoCloseable {
     private record Looked(long epoch, List<LiveMember> members, Set<String> draining) {}
 
     /**
-     * @param draining nodes that are to get nothing new
+     * @param draining selects the members that are to get nothing new
      * @param nanos monotonic
      */
-    public Placer(Replica replica, Function<MapView, Set<String>> draining, LongSupplier nanos) {
+    public Placer(Replica replica, Function<List<LiveMember>, Set<String>> draining, LongSupplier nanos) {
         this.nanos = nanos;
         this.nextScanNanos = nanos.getAsLong();
         this.replica = replica;
@@ -127,8 +128,12 @@ public final class Placer implements AutoCloseable {
             looked = Optional.empty();
             return;
         }
-        Set<String> drained = draining.apply(view);
-        var now = new Looked(epoch, LiveMembers.all(view), drained);
+        if (membersIndex != view.position().applied().value()) {
+            members = LiveMembers.all(view);
+            membersIndex = view.position().applied().value();
+        }
+        Set<String> drained = draining.apply(members);
+        var now = new Looked(epoch, members, drained);
         if (looked.equals(Optional.of(now)) && !missed.getAndSet(false) && !retries.isRoundDue(nanos.getAsLong())) {
             return;
         }

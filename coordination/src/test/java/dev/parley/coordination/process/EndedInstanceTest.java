@@ -41,7 +41,7 @@ final class EndedInstanceTest {
     private final SingleNode node = SingleNode.start();
     private final ProcessAgent agent =
             new ProcessAgent("n1", node.replica(), () -> PATIENCE, System::nanoTime, why -> {});
-    private final Placer placer = new Placer(node.replica(), view -> Set.of(), System::nanoTime);
+    private final Placer placer = new Placer(node.replica(), members -> Set.of(), System::nanoTime);
     private final List<String> starts = new CopyOnWriteArrayList<>();
     private final CompletableFuture<InstanceExit> exitOfJob = new CompletableFuture<>();
     private final CompletableFuture<Void> endIsHeldBack = new CompletableFuture<>();

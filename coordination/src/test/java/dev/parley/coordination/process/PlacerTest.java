@@ -73,7 +73,7 @@ final class PlacerTest {
         SynchronousQueue<Command> duringPause = new SynchronousQueue<>();
         try (SingleNode node = SingleNode.start();
                 Placer placer =
-                        new Placer(new Paused(node.replica(), duringPause), view -> Set.of(), System::nanoTime)) {
+                        new Placer(new Paused(node.replica(), duringPause), members -> Set.of(), System::nanoTime)) {
             node.useNewestFormat();
             await().atMost(PATIENCE).until(() -> node.replica().status().leader());
             submit(

@@ -66,7 +66,7 @@ final class ProcessAgentTest {
     private final Set<String> halts = ConcurrentHashMap.newKeySet();
     private final ProcessAgent agent =
             new ProcessAgent("n1", node.replica(), () -> Duration.ofSeconds(1), System::nanoTime, halts::add);
-    private final Placer placer = new Placer(node.replica(), view -> Set.of(), System::nanoTime);
+    private final Placer placer = new Placer(node.replica(), members -> Set.of(), System::nanoTime);
     private final Host host = new Host();
 
     /** Runs nothing, and says that it does. */

@@ -46,7 +46,7 @@ final class ServiceSingletonTest {
     private final SingleNode node = SingleNode.start();
     private final ProcessAgent agent =
             new ProcessAgent("n1", node.replica(), () -> PATIENCE, System::nanoTime, why -> {});
-    private final Placer placer = new Placer(node.replica(), view -> Set.of(), System::nanoTime);
+    private final Placer placer = new Placer(node.replica(), members -> Set.of(), System::nanoTime);
     private final WorkerLog log = new ReplicaWorkerLog(node.replica());
     private final List<Long> leases = new CopyOnWriteArrayList<>();
     private final AtomicInteger failedStarts = new AtomicInteger();

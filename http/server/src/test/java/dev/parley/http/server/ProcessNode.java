@@ -47,7 +47,7 @@ public final class ProcessNode implements AutoCloseable, ProcessService {
                 System::currentTimeMillis,
                 Duration.ofSeconds(5),
                 halts::add));
-        placer = new Placer(node.replica(), view -> Set.of(), System::nanoTime);
+        placer = new Placer(node.replica(), members -> Set.of(), System::nanoTime);
         server = TestServer.listen(node.replica(), this);
         node.replica().seekLeadership(true);
     }

@@ -15,10 +15,8 @@ import dev.parley.http.api.process.ProcessService;
 import dev.parley.http.node.config.ConfigException;
 import dev.parley.http.node.config.ProcessSettings;
 import dev.parley.http.node.runtime.NodeEnvironment;
-import dev.parley.store.data.MapView;
 import dev.parley.store.replica.FaultHandler;
 import dev.parley.store.replica.Replica;
-import dev.parley.store.view.LiveMembers;
 import dev.parley.store.view.LiveMembers.LiveMember;
 import java.time.Duration;
 import java.util.List;
@@ -89,7 +87,7 @@ public final class ProcessParts implements ProcessService, AutoCloseable {
                 ambient.epochMillis(),
                 KILL_PATIENCE,
                 agent::hangs));
-        var placer = new Placer(replica, view -> draining(view, node, board), ambient.nanos());
+        var placer = new Placer(replica, members -> draining(members, node, board), ambient.nanos());
         var reaper = new WorkerReaper(node, replica, kinds.callbacks(), ambient.nanos());
         agent.start(host);
         placer.start();
@@ -99,8 +97,8 @@ public final class ProcessParts implements ProcessService, AutoCloseable {
         return parts;
     }
 
-    private static Set<String> draining(MapView view, String self, StatusBoard board) {
-        return LiveMembers.all(view).stream()
+    private static Set<String> draining(List<LiveMember> members, String self, StatusBoard board) {
+        return members.stream()
                 .filter(liveMember ->
                         liveMember.node().equals(self) ? board.isDraining() : isLeaving(liveMember, board))
                 .map(LiveMember::node)
