@@ -14,7 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A page of the manual, as the commands in its {@code ```console} blocks and the output printed below them.
+ * A page of the manual, as the commands in its {@code ```console} blocks and the output printed below them. A {@code ```sh}
+ * block counts too if a mark names its setup. Such a block can be pasted, because it has no prompts and shows output in comments.
  *
  * @param name the file, from the root of the repository
  */
@@ -22,6 +23,8 @@ record ManualPage(String name, List<Step> steps) {
     private static final Path ROOT = Path.of("../..");
 
     private static final String ANYTHING = "…";
+
+    private static final String OUTPUT_COMMENT = "#> ";
 
     private static final Pattern MARK = Pattern.compile("<!-- console: (.*) -->");
 
@@ -118,19 +121,36 @@ record ManualPage(String name, List<Step> steps) {
         List<Step> steps = new ArrayList<>();
         for (int line = 0; line < page.size(); line++) {
             String above = page.get(Math.max(0, line - 1));
-            if (page.get(line).equals("```console") && !above.equals(NOT_RUN)) {
-                Matcher mark = MARK.matcher(above);
+            Matcher mark = MARK.matcher(above);
+            boolean isScript = page.get(line).equals("```sh") && mark.matches();
+            if ((isScript || page.get(line).equals("```console")) && !above.equals(NOT_RUN)) {
                 ManualSetup setup = mark.matches() ? ManualSetup.named(mark.group(1)) : usual;
                 int end = line + page.subList(line, page.size()).indexOf("```");
-                addBlock(page.subList(0, end), line + 1, setup, steps);
+                List<String> lines = page.subList(0, end);
+                addBlock(isScript ? asTranscript(lines) : lines, line + 1, setup, steps);
                 line = end;
             }
         }
         return steps;
     }
 
+    /** Rewrites a script, which has one command per line, in the form of a console block. Every line keeps its number. */
+    private static List<String> asTranscript(List<String> script) {
+        return script.stream()
+                .map(line -> {
+                    if (line.startsWith(OUTPUT_COMMENT)) {
+                        return line.substring(OUTPUT_COMMENT.length());
+                    }
+                    return line.isEmpty() || line.startsWith("#") ? "" : "$ " + line;
+                })
+                .toList();
+    }
+
     private static void addBlock(List<String> page, int from, ManualSetup setup, List<Step> steps) {
         int at = from;
+        while (page.get(at).isEmpty()) {
+            at++;
+        }
         while (at < page.size()) {
             int began = at;
             String command = page.get(at++).replaceFirst("^\\$ ", "");
@@ -146,10 +166,11 @@ record ManualPage(String name, List<Step> steps) {
         }
     }
 
-    /** A command goes on in the next line after a backslash, after a pipe and inside of single quotes. */
+    /** A command goes on in the next line after a backslash, after a pipe, and inside single quotes or a here-document. */
     private static boolean isUnfinished(String command) {
         return command.endsWith("\\")
                 || command.endsWith("|")
+                || (command.contains("<<'EOF'") && !command.endsWith("\nEOF"))
                 || command.chars().filter(character -> character == '\'').count() % 2 == 1;
     }
 

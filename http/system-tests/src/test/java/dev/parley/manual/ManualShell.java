@@ -23,7 +23,7 @@ final class ManualShell implements AutoCloseable {
     static final int PORTS = 5;
 
     /** What a node tells now and then on a busy machine, which no page shows. */
-    private static final String SLOW_START = "parley: not ready yet: ";
+    private static final String SLOW_START = ": not ready yet: ";
 
     /** A command may also name the usual ports of a node's ZooKeeper. */
     private static final List<Integer> ABOVE_THE_HTTP_PORT = List.of(0, 10_000, 15_000, 20_000);
@@ -44,8 +44,11 @@ final class ManualShell implements AutoCloseable {
         writeCommand(directory.resolve("bin").resolve("websocat"), Websocat.class.getName());
         // Without a terminal curl would report its progress.
         Files.writeString(directory.resolve(".curlrc"), "no-progress-meter\n");
-        Files.createSymbolicLink(
-                directory.resolve("docs"), Path.of("../..", "docs").toRealPath());
+        for (String shared : List.of("docs", "http/client-python")) {
+            Path link = directory.resolve(shared);
+            Files.createDirectories(link.getParent());
+            Files.createSymbolicLink(link, Path.of("../..", shared).toRealPath());
+        }
         endOfNodes = setup.start(directory, port);
         var builder = new ProcessBuilder("bash")
                 .directory(directory.toFile())
@@ -66,7 +69,8 @@ final class ManualShell implements AutoCloseable {
         List<String> java = new ArrayList<>(ParleyProcess.java());
         java.set(java.size() - 1, mainClass);
         String command = java.stream().map(word -> "'" + word + "'").collect(Collectors.joining(" "));
-        String clusterPort = "[ \"$1\" != cluster ] || set -- \"$@\" --port " + (port + 1) + "\n";
+        String clusterPort =
+                "[ \"$1\" != cluster ] || [ \"$2\" = --port ] || set -- \"$@\" --port " + (port + 1) + "\n";
         Files.createDirectories(file.getParent());
         Files.writeString(file, "#!/bin/sh\n" + clusterPort + "exec " + command + " \"$@\"\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -107,7 +111,7 @@ final class ManualShell implements AutoCloseable {
             if (line == null || line.equals(ANSWERED)) {
                 break;
             }
-            if (!line.startsWith(SLOW_START)) {
+            if (!line.contains(SLOW_START)) {
                 lines.add(withPortsOfTheManual(line.replace("\r", "")));
             }
         }

@@ -65,6 +65,13 @@ class JavaPageTest {
         }
     }
 
+    @Test
+    void theExampleOfTheReadmeCompiles() throws IOException {
+        var block = BLOCK.matcher(Files.readString(Path.of("../..", "README.md")));
+        assertTrue(block.find(), "the example was not found");
+        compile("", List.of(block.group(1)));
+    }
+
     private static Pattern expected(String block) {
         var comments = PRINTED.matcher(block);
         assertTrue(comments.find(), () -> "nothing says what this prints: " + block);
