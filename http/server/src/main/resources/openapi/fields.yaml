@@ -18,6 +18,7 @@ common:
   effect: In a dry run, how the change would affect applications
   obstacles: In a dry run, what currently prevents the caller from making the change
   overridden: In a plan or a dry run, the obstacles that a rollback passes with the incident permission
+  suggested_stages: If the change lacks a required roll-out, stages that all its protections accept
   emergency: The reason for overriding protections and freezes
   emergency_by: The user who declared the emergency
   stages: The default stages for a review or a roll-out that names none
@@ -254,9 +255,10 @@ schemas:
     affected: The profiles whose values would change, or that have a problem or a new warning
     unaffected: How many profiles include a changed layer and would keep their values
     omitted: How many profiles were not examined, because the caller may not read them or a limit on size or time was reached
+    instances_unknown: True if a node did not list its instances, so that combinations of profiles may be missing
   ProfileEffect:
     application: The name of the application
-    profile: The name of the profile
+    profile: The name of the profile, or the comma-separated names of profiles that instances combine
     differences: How many names would be added, changed or removed
     added: Up to 20 of the new names
     changed: Up to 20 of the names whose values would change
@@ -631,7 +633,7 @@ schemas:
     paths: The first 20 of its paths that the caller may read
     action: abort, if a rollback aborts the roll-out, or else keep
   ChangeWarning:
-    type: empties-layer, deletes-secret, earlier-secret, other-spelling, unknown-profile, unknown-path, missing-slash, skipped-secret, stays-different, not-restored, partly-restored, left-behind or partly-readable
+    type: empties-layer, deletes-secret, loses-access, earlier-secret, other-spelling, unknown-profile, unknown-path, missing-slash, skipped-secret, stays-different, not-restored, partly-restored, left-behind or partly-readable
     message: A sentence for people, which names paths but no values
   ConfigDifference:
     path: The path of the entry

@@ -200,13 +200,13 @@ schemas:
   ConfigChange: {path: text, (value): json, (delete): boolean}
   RolloutChange: {path: text, (value): json, (delete): boolean, (previous): json, (previous_omitted): boolean}
   UnchangedSince: {prefixes: [text], since: integer}
-  DryRun: {paths: [text], (targets): TargetList, (effect): ChangeEffect, (obstacles): [ChangeObstacle], (overridden): [ChangeObstacle]}
+  DryRun: {paths: [text], (targets): TargetList, (effect): ChangeEffect, (obstacles): [ChangeObstacle], (overridden): [ChangeObstacle], (suggested_stages): [Stage]}
   ChangeObstacle: {type: text, path: text}
-  ChangeEffect: {affected: [ProfileEffect], unaffected: integer, omitted: integer}
+  ChangeEffect: {affected: [ProfileEffect], unaffected: integer, omitted: integer, (instances_unknown): boolean}
   ProfileEffect: {application: text, profile: text, differences: integer, added: [text], changed: [text], removed: [text], problems: [text], warnings: [text], (values): [ValueChange]}
   ValueChange: {name: text, (from): json, (to): json, (from_omitted): boolean, (to_omitted): boolean}
   Applied: {after_ms: integer}
-  ConfigChanged: {(path): text, (targets): TargetList, (effect): ChangeEffect, (obstacles): [ChangeObstacle], (overridden): [ChangeObstacle], (paths): [text], (secrets): [text], (value): json, (revision): integer, (proposal): text, (votes): Votes, (applied): {"*": Applied}, (pending): [text], (rollouts): [RolloutInRange], (warnings): [ChangeWarning]}
+  ConfigChanged: {(path): text, (targets): TargetList, (effect): ChangeEffect, (obstacles): [ChangeObstacle], (overridden): [ChangeObstacle], (suggested_stages): [Stage], (paths): [text], (secrets): [text], (value): json, (revision): integer, (proposal): text, (votes): Votes, (applied): {"*": Applied}, (pending): [text], (rollouts): [RolloutInRange], (warnings): [ChangeWarning]}
   Vote: {vote: text, (reason): text}
   Votes: {"*": Vote}
   Proposal: {id: text, state: text, (revision): integer, (reason): text, paths: [text], node: text, at: time, (author): text, (comment): text, required: integer, voters: [text], votes: Votes}
@@ -258,7 +258,7 @@ schemas:
   Undo: {revision: integer, (prefix): text}
   Rename: {application: text, to: text, (keep): boolean}
   Removal: {application: text}
-  ChangePlan: {revision: integer, (release): Release, (comment): text, entries: [PlannedEntry], (effect): ChangeEffect, (obstacles): [ChangeObstacle], (overridden): [ChangeObstacle], (targets): TargetList, (stages): [Stage], (remaining): [RemainingDifference], (remaining_omitted): integer, rollouts: [RolloutInRange], warnings: [ChangeWarning]}
+  ChangePlan: {revision: integer, (release): Release, (comment): text, entries: [PlannedEntry], (effect): ChangeEffect, (obstacles): [ChangeObstacle], (overridden): [ChangeObstacle], (suggested_stages): [Stage], (targets): TargetList, (stages): [Stage], (remaining): [RemainingDifference], (remaining_omitted): integer, rollouts: [RolloutInRange], warnings: [ChangeWarning]}
   PlannedEntry: {type: text, path: text, (name): text, (from): json, (to): json, (from_omitted): boolean, (to_omitted): boolean, (inherited_from): text}
   RemainingDifference: {name: text, path: text, reason: text, (source): json, (target): json, (source_omitted): boolean, (target_omitted): boolean}
   RolloutInRange: {id: text, state: text, paths: [text], action: text}

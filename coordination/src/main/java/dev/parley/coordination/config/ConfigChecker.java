@@ -21,6 +21,7 @@ import dev.parley.store.command.SchemaEdit;
 import dev.parley.store.config.SchemaScope;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
+import dev.parley.store.data.LayerPath;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.view.ApplicationSchemas;
@@ -149,7 +150,7 @@ public final class ConfigChecker {
         try {
             Bytes opened = keys.open(path.toString(), json);
             boolean staysSealed =
-                    SealedText.layerOf(path.toString()).filter(mayOpen).isEmpty();
+                    LayerPath.split(path).map(LayerPath::layer).filter(mayOpen).isEmpty();
             return rules.apply(new Checked(path, staysSealed ? json : opened, true, staysSealed));
         } catch (SealingFailure failure) {
             return List.of(new Fault(path, failure.sentence()));

@@ -83,12 +83,6 @@ public final class SealedText {
                 : value.valueStream().anyMatch(SealedText::needsOpening);
     }
 
-    /** The layer to which the secrets of an entry are bound: the first two segments of its path. Empty when the path is in no layer. */
-    public static Optional<String> layerOf(String path) {
-        int second = path.indexOf('/', path.indexOf('/') + 1);
-        return second < 0 ? Optional.empty() : Optional.of(path.substring(0, second + 1));
-    }
-
     /** The value with each sealed string replaced. @param json well-formed */
     public static Bytes replace(Bytes json, UnaryOperator<String> replacement) {
         return Bytes.utf8(replace(parse(json), replacement).toString());

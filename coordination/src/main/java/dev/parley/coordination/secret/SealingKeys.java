@@ -2,6 +2,7 @@ package dev.parley.coordination.secret;
 
 import com.google.common.hash.Hashing;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.LayerPath;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
@@ -113,7 +114,8 @@ public final class SealingKeys {
      * @throws SealingFailure when a secret is damaged, belongs to another layer, or needs a key that this node lacks
      */
     public Bytes open(String path, Bytes json) {
-        String layer = SealedText.layerOf(path)
+        String layer = LayerPath.split(path)
+                .map(LayerPath::layer)
                 .orElseThrow(() -> new SealingFailure(
                         "A sealed value must be stored in a layer, under <application>/<profile>/."));
         return SealedText.replace(json, text -> {

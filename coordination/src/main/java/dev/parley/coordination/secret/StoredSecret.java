@@ -10,6 +10,7 @@ import dev.parley.store.view.Rollouts;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * A configuration value with at least one secret, which clients can currently be given.
@@ -20,8 +21,17 @@ public record StoredSecret(Key path, Bytes json, long revision, boolean isStaged
 
     /** Visits the stable values and then the staged ones, each in the order of their paths. */
     public static void forEach(StateView view, KeyRange range, Consumer<StoredSecret> action) {
+        forEach(view, range, path -> true, action);
+    }
+
+    /** Visits only the selected paths, and does not decode the values of the others. */
+    public static void forEach(
+            StateView view, KeyRange range, Predicate<Key> isSelected, Consumer<StoredSecret> action) {
         long newest = view.position().revision();
         view.scan(Keyspace.CONFIG, range, newest, false, (path, live) -> {
+            if (!isSelected.test(path)) {
+                return true;
+            }
             Bytes json = ConfigEntry.of(live).json();
             if (SealedText.occursIn(json)) {
                 action.accept(new StoredSecret(path, json, live.modRevision(), false));
@@ -29,6 +39,9 @@ public record StoredSecret(Key path, Bytes json, long revision, boolean isStaged
             return true;
         });
         view.scan(Keyspace.CONFIG_TRAIL, range, newest, false, (path, trail) -> {
+            if (!isSelected.test(path)) {
+                return true;
+            }
             Rollouts.stagedValue(view, path, newest)
                     .filter(SealedText::occursIn)
                     .ifPresent(json -> action.accept(new StoredSecret(path, json, trail.modRevision(), true)));

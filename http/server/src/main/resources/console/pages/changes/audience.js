@@ -16,7 +16,7 @@ export async function readAudience(paths, effect) {
   const services = [...Map.groupBy(readers, ({ app }) => app)];
   let isComplete = places.every(Boolean) && effect?.omitted === 0 && services.length <= SERVICES_MAX;
   const lists = await Promise.all(services.slice(0, SERVICES_MAX).map(async ([app, environments]) => {
-    const fleet = await readInstances(app, [...new Set(environments.map(({ profile }) => profile))]).catch(() => null);
+    const fleet = await readInstances(app, [...new Set(environments.flatMap(({ profile }) => profile.split(',')))]).catch(() => null);
     if (!fleet || fleet.truncated || fleet.unreachable.length) isComplete = false;
     const isChanged = (profile) => layers.has(layerOf(app, profile)) || layers.has(layerOf(SHARED, profile));
     return fleet?.items.filter(({ profiles }) => [BASE, ...profiles.split(',')].some(isChanged)).map((item) => ({ ...item, target: `${app}/${item.profiles}` })) ?? [];

@@ -51,7 +51,7 @@ function groupView(group) {
 
 export const effectTables = (affected) => folded(groupsOf(affected), GROUPS_SHOWN, (groups) => groups.map(groupView));
 
-function effectOnServices({ affected, unaffected, omitted }, layers, app) {
+function effectOnServices({ affected, unaffected, omitted, instances_unknown: lacksInstances }, layers, app) {
   // Every service has the profile "default", but few run in it.
   const rank = ({ application, profile }) => (application === app ? 0 : 2) + (profile === 'default' ? 1 : 0);
   const changed = affected.filter(({ differences }) => differences > 0).sort((a, b) => rank(a) - rank(b));
@@ -65,6 +65,7 @@ function effectOnServices({ affected, unaffected, omitted }, layers, app) {
       unaffected > 0 && `Nothing changes in ${count(unaffected, 'environment')}, where the values are overridden or already the same.`),
     warningNotice([
       ...(omitted ? [`The effect on ${count(omitted, 'environment')} could not be checked, because you may not read all of the layers involved or the change is too large.`] : []),
+      ...(lacksInstances ? ['A node did not list its instances, so the effect may lack combinations of environments that they read.'] : []),
       ...new Set(affected.flatMap(({ application, profile, problems, warnings }) => [
         ...problems.map((problem) => `${application} (${profile}) cannot be delivered as environment variables: ${problem}`), ...warnings]))])];
 }

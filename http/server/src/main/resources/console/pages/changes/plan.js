@@ -42,6 +42,7 @@ export async function requestPlan(intent) {
   const isPointless = !plan.entries.length && plan.effect?.affected.length === 0;
   return {
     ...plan,
+    stages: plan.suggested_stages ?? plan.stages,
     release: isPointless ? undefined : exact.get('release'),
     paths: plan.release?.changes?.map(({ path }) => path) ?? [],
     entries: withValues(plan.entries, exact.get('entries'), sides),

@@ -5,6 +5,7 @@ import dev.parley.store.command.ProtectedScope;
 import dev.parley.store.command.ProtectionPolicy;
 import dev.parley.store.config.StagingExemptions;
 import dev.parley.store.data.Key;
+import dev.parley.store.data.LayerPath;
 import dev.parley.store.data.MapView;
 import dev.parley.store.rollout.Census;
 import dev.parley.store.rollout.Target;
@@ -79,7 +80,7 @@ public final class TargetRules {
         List<Key> delivered = paths.stream()
                 .filter(path -> ApplicationSchemas.describedBy(path).isEmpty())
                 .toList();
-        delivered.forEach(path -> changedLayers.add(Target.layerOf(path)));
+        delivered.forEach(path -> changedLayers.add(LayerPath.of(path).map(LayerPath::layer)));
         List<Match> matches = Protections.all(view, revision).stream()
                 .flatMap(protection -> match(protection, delivered).stream())
                 .toList();
@@ -100,7 +101,7 @@ public final class TargetRules {
     private static Optional<Match> match(Protections.Protection protection, List<Key> paths) {
         Set<Optional<String>> covered = paths.stream()
                 .filter(protection.scope()::covers)
-                .map(Target::layerOf)
+                .map(path -> LayerPath.of(path).map(LayerPath::layer))
                 .collect(Collectors.toSet());
         Set<String> layers = covered.stream().flatMap(Optional::stream).collect(Collectors.toSet());
         return covered.isEmpty()

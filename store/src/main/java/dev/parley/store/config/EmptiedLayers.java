@@ -5,6 +5,7 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.LayerPath;
 import dev.parley.store.data.MapView;
 import java.util.List;
 import java.util.NavigableSet;
@@ -25,7 +26,7 @@ public final class EmptiedLayers {
     public static Stream<String> deletedFrom(List<ConfigChange> changes) {
         return changes.stream()
                 .filter(change -> change.json().isEmpty())
-                .map(change -> layerOf(change.path()))
+                .map(change -> layerOrParent(change.path().toString()))
                 .distinct();
     }
 
@@ -53,9 +54,7 @@ public final class EmptiedLayers {
         return found[0];
     }
 
-    private static String layerOf(Key path) {
-        String text = path.toString();
-        int first = text.indexOf('/');
-        return text.substring(0, Math.max(first, text.indexOf('/', first + 1)) + 1);
+    private static String layerOrParent(String path) {
+        return LayerPath.split(path).map(LayerPath::layer).orElseGet(() -> path.substring(0, path.indexOf('/') + 1));
     }
 }

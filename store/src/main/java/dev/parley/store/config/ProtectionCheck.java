@@ -5,6 +5,7 @@ import dev.parley.store.command.ProtectedScope;
 import dev.parley.store.command.ProtectionPolicy;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.MapView;
+import dev.parley.store.rollout.Audience;
 import dev.parley.store.rollout.Census;
 import dev.parley.store.rollout.RolloutPlan;
 import dev.parley.store.view.Access;
@@ -17,14 +18,18 @@ import dev.parley.store.view.Review;
 import dev.parley.store.view.Reviews;
 import dev.parley.store.view.Rollout;
 import dev.parley.store.view.Rollouts;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /** Decides whether the protections and freezes at one revision allow a change. The change must satisfy all that cover one of its paths. */
 public final class ProtectionCheck {
+    private static final Duration SUGGESTED_STAGE_LENGTH = Duration.ofMinutes(10);
+
     /** @param path the first path of the change that the protection covers */
     private record Match(Key path, ProtectedScope scope, ProtectionPolicy policy) {}
 
@@ -171,12 +176,34 @@ public final class ProtectionCheck {
                         match.path(), match.scope(), match.policy().firstStageMin()));
     }
 
-    /** The default stages of the protections that require a roll-out. Of several, those with the longest first stage are chosen. */
+    /**
+     * The default stages of the protections that require a roll-out. Of several, those with the longest first stage are chosen, and that
+     * stage is extended if another protection requires a longer one.
+     */
     public Optional<List<RolloutPlan.Stage>> defaultStages() {
         return stagedMatches()
                 .map(match -> match.policy().defaultStages())
                 .filter(stages -> !stages.isEmpty())
-                .max(Comparator.comparing(stages -> stages.getFirst().length()));
+                .max(Comparator.comparing(stages -> stages.getFirst().length()))
+                .map(this::longEnough);
+    }
+
+    /** Stages that satisfy all protections of the change: the default stages if there are any, and otherwise a single canary. */
+    public List<RolloutPlan.Stage> suggestedStages() {
+        return defaultStages()
+                .orElseGet(() -> longEnough(
+                        List.of(new RolloutPlan.Stage(Audience.ofInstances(1, List.of()), SUGGESTED_STAGE_LENGTH))));
+    }
+
+    private List<RolloutPlan.Stage> longEnough(List<RolloutPlan.Stage> stages) {
+        RolloutPlan.Stage first = stages.getFirst();
+        Duration length = stagedMatches()
+                .map(match -> match.policy().firstStageMin())
+                .reduce(first.length(), BinaryOperator.maxBy(Comparator.naturalOrder()));
+        return Stream.concat(
+                        Stream.of(new RolloutPlan.Stage(first.audience(), length)),
+                        stages.stream().skip(1))
+                .toList();
     }
 
     private Stream<Match> stagedMatches() {

@@ -10,6 +10,7 @@ import dev.parley.store.command.ReviewedChange;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.LayerPath;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.MapView;
 import dev.parley.store.view.Access;
@@ -127,10 +128,9 @@ public final class ReviewCheck {
     }
 
     private static KeyRange layerOrPath(Key path) {
-        String[] segments = path.toString().split("/", 3);
-        return segments.length < 3
-                ? KeyRange.single(path)
-                : KeyRange.prefix(Bytes.utf8(segments[0] + "/" + segments[1] + "/"));
+        return LayerPath.split(path)
+                .map(parts -> KeyRange.prefix(Bytes.utf8(parts.layer())))
+                .orElseGet(() -> KeyRange.single(path));
     }
 
     /** The recorded approvers whose approvals still count. */

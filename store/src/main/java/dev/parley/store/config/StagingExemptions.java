@@ -5,6 +5,7 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.LayerPath;
 import dev.parley.store.data.MapView;
 import dev.parley.store.rollout.Census;
 import dev.parley.store.rollout.Target;
@@ -29,8 +30,8 @@ public final class StagingExemptions {
 
     boolean exempts(ProtectedScope scope, Key path) {
         return isResealed(path)
-                || Target.layerOf(path)
-                        .filter(layer -> isNew(scope, layer.substring(0, layer.indexOf('/'))))
+                || LayerPath.of(path)
+                        .filter(parts -> isNew(scope, parts.application()))
                         .isPresent();
     }
 

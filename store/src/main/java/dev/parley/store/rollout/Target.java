@@ -3,10 +3,8 @@ package dev.parley.store.rollout;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bounds;
-import dev.parley.store.data.Key;
 import dev.parley.store.data.ProfilePaths;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -55,14 +53,6 @@ public record Target(String application, List<String> profiles) {
         return Stream.concat(Stream.of(ProfilePaths.BASE), profiles.stream())
                 .filter(profile -> hasLayers())
                 .flatMap(profile -> Stream.of(SHARED + "/" + profile + "/", application + "/" + profile + "/"));
-    }
-
-    /** The prefix of the layer that contains the path; empty if the path is in no layer. */
-    public static Optional<String> layerOf(Key path) {
-        String[] segments = path.toString().split("/", 3);
-        return segments.length == 3 && Bounds.isName(segments[0]) && ProfilePaths.isProfile(segments[1])
-                ? Optional.of(segments[0] + "/" + segments[1] + "/")
-                : Optional.empty();
     }
 
     void writeTo(BinaryWriter out) {

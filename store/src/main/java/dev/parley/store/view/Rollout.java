@@ -72,6 +72,21 @@ public record Rollout(
             return code;
         }
 
+        public boolean isUnderWay() {
+            return switch (this) {
+                case RUNNING, PAUSED -> true;
+                case FINISHED, STOPPED, ABORTED -> false;
+            };
+        }
+
+        /** Whether the roll-out has ended with all instances back on the former values. */
+        public boolean isReverted() {
+            return switch (this) {
+                case STOPPED, ABORTED -> true;
+                case RUNNING, PAUSED, FINISHED -> false;
+            };
+        }
+
         public static State ofCode(int code) {
             for (State state : values()) {
                 if (state.code == code) {
@@ -98,7 +113,7 @@ public record Rollout(
     }
 
     public boolean isUnderWay() {
-        return state == State.RUNNING || state == State.PAUSED;
+        return state.isUnderWay();
     }
 
     /** Whether the time of the current stage is over, so that the stage only waits for evidence. */

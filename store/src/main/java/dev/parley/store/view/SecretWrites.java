@@ -3,12 +3,11 @@ package dev.parley.store.view;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.data.Bytes;
-import dev.parley.store.data.Key;
+import dev.parley.store.data.LayerPath;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.StateMap;
 import dev.parley.store.data.SystemKeys;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -52,7 +51,8 @@ public final class SecretWrites {
                         .map(id -> Rollouts.find(view, id).orElseThrow())
                         .filter(rollout -> rollout.begun().getFirst().revision() > revision)
                         .flatMap(rollout -> rollout.paths().stream())
-                        .flatMap(path -> layerOf(path).stream())
+                        .flatMap(path -> LayerPath.split(path).stream())
+                        .map(LayerPath::layer)
                         .anyMatch(layers::contains);
     }
 
@@ -71,13 +71,8 @@ public final class SecretWrites {
     private static Set<String> layers(List<ConfigChange> changes, Predicate<Bytes> value) {
         return changes.stream()
                 .filter(change -> change.json().filter(value).isPresent())
-                .flatMap(change -> layerOf(change.path()).stream())
+                .flatMap(change -> LayerPath.split(change.path()).stream())
+                .map(LayerPath::layer)
                 .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private static Optional<String> layerOf(Key path) {
-        String text = path.toString();
-        int second = text.indexOf('/', text.indexOf('/') + 1);
-        return second < 0 ? Optional.empty() : Optional.of(text.substring(0, second + 1));
     }
 }

@@ -153,7 +153,7 @@ public final class Routes implements Protocol {
                 new ConfigNotifier(gossip.channels()));
         var instances = new InstanceRegistry(config.node(), nanos);
         var directory = new FleetDirectory(instances, peers, node.internal(), nanos);
-        var reviewEffects = new ReviewEffects(nanos);
+        var reviewEffects = new ReviewEffects(directory, nanos);
         var configChanges = new ConfigChanges(
                 configProposer,
                 new ApplicationGate(configChecker, nanos),

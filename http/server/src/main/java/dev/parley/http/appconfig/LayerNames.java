@@ -2,6 +2,7 @@ package dev.parley.http.appconfig;
 
 import dev.parley.http.message.ResourceNames;
 import dev.parley.store.data.ProfilePaths;
+import dev.parley.store.rollout.Target;
 import dev.parley.store.view.ApplicationSchemas;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -49,6 +50,11 @@ public final class LayerNames {
             applications.forEach(application -> prefixes.add(prefix(application, profile)));
         }
         return List.copyOf(prefixes);
+    }
+
+    /** The prefixes of the layers that a target reads, weakest first. */
+    public static List<String> prefixes(Target target) {
+        return prefixes(List.of(target.application()), target.profiles());
     }
 
     /** Whether the text is exactly the prefix of a layer, including the final slash. */

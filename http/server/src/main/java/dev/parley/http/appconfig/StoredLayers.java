@@ -1,9 +1,9 @@
 package dev.parley.http.appconfig;
 
-import dev.parley.coordination.secret.SealedText;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.LayerPath;
 import dev.parley.store.data.MapView;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,7 @@ public final class StoredLayers {
             if (first.isEmpty()) {
                 return Optional.of(layers);
             }
-            Optional<String> prefix = SealedText.layerOf(first.getFirst().toString());
+            Optional<String> prefix = LayerPath.split(first.getFirst()).map(LayerPath::layer);
             prefix.filter(LayerNames::isLayer).ifPresent(layers::add);
             KeyRange passed = prefix.map(text -> KeyRange.prefix(Bytes.utf8(text)))
                     .orElseGet(() -> KeyRange.single(first.getFirst()));

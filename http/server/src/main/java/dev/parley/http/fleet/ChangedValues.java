@@ -14,8 +14,8 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.LayerPath;
 import dev.parley.store.data.MapView;
-import dev.parley.store.rollout.Target;
 import dev.parley.store.view.ConfigEntry;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -52,11 +52,11 @@ final class ChangedValues {
         this.view = view;
         this.revision = revision;
         for (ConfigChange change : changes) {
-            Target.layerOf(change.path()).ifPresent(layer -> {
+            LayerPath.of(change.path()).ifPresent(path -> {
                 changesByLayer
-                        .computeIfAbsent(layer, absent -> new ArrayList<>())
+                        .computeIfAbsent(path.layer(), absent -> new ArrayList<>())
                         .add(change);
-                stems.add(stem(PropertyNames.of(entry(layer, change.path()))));
+                stems.add(stem(PropertyNames.of(path.entry())));
             });
         }
     }

@@ -7,6 +7,7 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.LayerPath;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.MapView;
 import dev.parley.store.rollout.Census;
@@ -125,20 +126,9 @@ public final class TargetSurvey {
         List<Found> found = new ArrayList<>();
         Set<Bytes> readDirectly = new HashSet<>();
         findDirectReaders(earlier.contains(Target.PATHS), readDirectly).ifPresent(found::add);
-        var lists = new ProfileLists(view, revision, changes);
-        Map<String, List<Target>> earlierByApplication =
-                earlier.stream().filter(Target::hasLayers).collect(Collectors.groupingBy(Target::application));
-        Set<String> applications = lists.applications();
-        if (ApplicationSchemas.touchedBy(changes).contains(LayerNames.SHARED)) {
-            applications.addAll(fleet.byApplication().keySet());
-            applications.addAll(earlierByApplication.keySet());
-            applications.remove(Sighting.NO_APPLICATION);
-        }
-        for (String application : applications) {
-            instancesByTarget(application, lists, earlierByApplication.getOrDefault(application, List.of()))
-                    .forEach((target, sightings) ->
-                            find(target, sightings, readDirectly).ifPresent(found::add));
-        }
+        var targets = new ChangeTargets(view, revision, changes);
+        targets.inUse(fleet, earlier).forEach((target, sightings) -> find(target, sightings, readDirectly)
+                .ifPresent(found::add));
         if (found.size() > Limits.TARGETS_MAX) {
             found.sort(Comparator.comparing(each -> each.capable().isEmpty()));
         }
@@ -158,7 +148,7 @@ public final class TargetSurvey {
                 .map(each -> group(each, stages, CANDIDATES_MAX / Math.max(1, live), hasValue, initial))
                 .toList();
         return new Census(
-                groups, groups.size() == found.size() && fleet.isComplete() && lists.isComplete(), 0, initialFleet);
+                groups, groups.size() == found.size() && fleet.isComplete() && targets.isComplete(), 0, initialFleet);
     }
 
     private static String key(Found found, String client) {
@@ -208,7 +198,7 @@ public final class TargetSurvey {
                 .distinct()
                 .forEach(range -> readDirectly.addAll(pathsIn(range)));
         boolean hasOtherPath =
-                paths.stream().anyMatch(path -> Target.layerOf(new Key(path)).isEmpty());
+                paths.stream().anyMatch(path -> LayerPath.of(new Key(path)).isEmpty());
         return wasListed || hasOtherPath || !readers.isEmpty()
                 ? Optional.of(new Found(
                         Target.PATHS,
@@ -226,38 +216,8 @@ public final class TargetSurvey {
                 .orElseGet(() -> paths.tailSet(range.start(), true));
     }
 
-    private Map<Target, List<Sighting>> instancesByTarget(
-            String application, ProfileLists lists, List<Target> earlier) {
-        Map<Target, List<Sighting>> byTarget = new TreeMap<>(Comparator.comparing(Target::name));
-        lists.of(application).forEach(profiles -> byTarget.put(Target.of(application, profiles), new ArrayList<>()));
-        earlier.forEach(target -> byTarget.putIfAbsent(target, new ArrayList<>()));
-        List<Sighting> sightings = fleet.of(application);
-        Set<String> withSession = sightings.stream()
-                .filter(sighting -> sighting.known().session())
-                .map(Sighting::name)
-                .collect(Collectors.toSet());
-        List<Sighting> starting = new ArrayList<>();
-        for (Sighting sighting : sightings) {
-            // A program under "parley run" may read for itself too, and Spring Boot first asks for the default profile.
-            if (sighting.known().session() || !withSession.contains(sighting.name())) {
-                boolean isStarting =
-                        !sighting.known().session() && sighting.profiles().equals(List.of(LayerNames.DEFAULT));
-                (isStarting
-                                ? starting
-                                : byTarget.computeIfAbsent(
-                                        Target.of(application, sighting.profiles()), absent -> new ArrayList<>()))
-                        .add(sighting);
-            }
-        }
-        Target fallback = Target.of(application, List.of(LayerNames.DEFAULT));
-        if (byTarget.isEmpty() || byTarget.containsKey(fallback)) {
-            byTarget.computeIfAbsent(fallback, absent -> new ArrayList<>()).addAll(starting);
-        }
-        return byTarget;
-    }
-
     private Optional<Found> find(Target target, List<Sighting> sightings, Set<Bytes> readDirectly) {
-        List<String> layers = LayerNames.prefixes(List.of(target.application()), target.profiles());
+        List<String> layers = LayerNames.prefixes(target);
         ChangedValues.Difference difference = values.in(layers);
         if (difference.names().isEmpty() || (sightings.isEmpty() && isReadDirectly(layers, readDirectly))) {
             return Optional.empty();

@@ -17,6 +17,7 @@ public record PlanWarning(Type type, String message) {
     public enum Type {
         EMPTIES_LAYER,
         DELETES_SECRET,
+        LOSES_ACCESS,
         EARLIER_SECRET,
         OTHER_SPELLING,
         UNKNOWN_PROFILE,

@@ -7,7 +7,6 @@ import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.EntryLeaf;
 import dev.parley.http.appconfig.JsonEquality;
-import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.MergedConfig;
 import dev.parley.http.appconfig.Property;
 import dev.parley.http.appconfig.RelatedEntries;
@@ -15,6 +14,7 @@ import dev.parley.http.appconfig.SpellingIndex;
 import dev.parley.http.message.JsonReader;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.LayerPath;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -63,9 +63,9 @@ public final class ResultChecks {
     /** The changes of each layer, by its prefix. Changes outside of layers are left out. */
     public static SortedMap<String, List<ConfigChange>> byLayer(List<ConfigChange> changes) {
         SortedMap<String, List<ConfigChange>> byLayer = new TreeMap<>();
-        changes.forEach(change -> SealedText.layerOf(change.path().toString())
-                .filter(LayerNames::isLayer)
-                .ifPresent(layer -> byLayer.computeIfAbsent(layer, absent -> new ArrayList<>())
+        changes.forEach(
+                change -> LayerPath.of(change.path()).map(LayerPath::layer).ifPresent(layer -> byLayer.computeIfAbsent(
+                                layer, absent -> new ArrayList<>())
                         .add(change)));
         return byLayer;
     }

@@ -21,8 +21,8 @@ import java.util.TreeMap;
  */
 record AppAttachments(
         String application, Map<String, JsonNode> schemas, Map<String, JsonNode> protections, AppAccess access) {
-    private static final List<String> POLICY_FIELDS =
-            List.of("approvals", "approvers", "except", "staged", "min_duration", "stages");
+    /** Every other field of a listed protection is copied, so that a rename keeps the rules that only a newer node knows. */
+    private static final List<String> METADATA_FIELDS = List.of("prefix", "author", "at");
 
     /** Schemas come before protections, which would refuse them. */
     List<AppStep> copies(String newName) {
@@ -37,7 +37,7 @@ record AppAttachments(
     }
 
     private static JsonNode policy(JsonNode protection) {
-        return protection.<ObjectNode>deepCopy().retain(POLICY_FIELDS);
+        return protection.<ObjectNode>deepCopy().remove(METADATA_FIELDS);
     }
 
     private Map<String, JsonNode> missingCopies(Map<String, JsonNode> byPrefix, String newName) {

@@ -2,8 +2,6 @@ package dev.parley.http.cli.config;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.parley.coordination.secret.SealedText;
-import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.config.files.PlanReport;
 import dev.parley.http.cli.config.release.ChangePlan;
 import dev.parley.http.cli.shared.client.AskingCommand;
@@ -14,6 +12,7 @@ import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.Confirmation;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FreeText;
+import dev.parley.store.data.LayerPath;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,7 +64,7 @@ public final class ConfigDeleteCommand extends AskingCommand {
         release.putArray("changes").addObject().put("path", path).put("delete", true);
         confirm(release);
         String query = comment.isEmpty() ? "" : "?comment=" + Endpoint.encode(comment);
-        long deleted = Long.parseLong(change.send(this, "/v1/config/" + Endpoint.encode(path) + query, this::delete)
+        long deleted = Long.parseLong(change.send("/v1/config/" + Endpoint.encode(path) + query, this::delete)
                 .header("Parley-Deleted")
                 .orElse("0"));
         if (deleted == 0) {
@@ -110,17 +109,16 @@ public final class ConfigDeleteCommand extends AskingCommand {
 
     private NodeAnswer send(ObjectNode release) {
         confirm(release);
-        return change.send(this, change.url(), url -> post(url, change.body(release, comment)));
+        return change.send(change.url(), url -> post(url, change.body(release, comment)));
     }
 
     /** Shows the warnings of the node's plan, and asks a user at a terminal before a prefix, a whole layer or a secret is deleted. */
     private void confirm(ObjectNode release) {
         List<String> paths = release.path("changes").findValuesAsText("path");
         boolean touchesLayer = paths.stream()
-                .anyMatch(entry -> !entry.endsWith("/")
-                        && SealedText.layerOf(entry).filter(LayerNames::isLayer).isPresent());
+                .anyMatch(entry -> !entry.endsWith("/") && LayerPath.of(entry).isPresent());
         Optional<ChangePlan> plan =
-                touchesLayer ? ChangePlan.requestIfSupported(this, url -> post(url, release)) : Optional.empty();
+                touchesLayer ? ChangePlan.requestIfSupported(url -> post(url, release)) : Optional.empty();
         plan.ifPresent(shown -> shown.warnings().forEach(warning -> note("warning: " + warning)));
         if (isPrefix && !change.isReview()) {
             confirmation.require(terminal, () -> question(paths));

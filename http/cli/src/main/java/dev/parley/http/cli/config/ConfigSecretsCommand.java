@@ -14,6 +14,7 @@ import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FreeText;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.LayerPath;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -205,7 +206,7 @@ public final class ConfigSecretsCommand extends AskingCommand {
             } catch (CommandFailure failure) {
                 throw failure.withMessage("nothing was resealed because of " + path + ": " + failure.getMessage());
             }
-            SealedText.layerOf(path).ifPresent(layers::add);
+            LayerPath.split(path).map(LayerPath::layer).ifPresent(layers::add);
         }
         if (changes.isEmpty()) {
             note("all secrets of the configuration already use the current key");
@@ -213,7 +214,7 @@ public final class ConfigSecretsCommand extends AskingCommand {
         }
         layers.forEach(unchanged::add);
         change.printResult(
-                this, change.send(this, change.url() + UNANIMOUS, url -> post(url, change.body(release, comment))));
+                this, change.send(change.url() + UNANIMOUS, url -> post(url, change.body(release, comment))));
     }
 
     private static List<JsonNode> outdated(JsonNode secrets) {
@@ -228,7 +229,8 @@ public final class ConfigSecretsCommand extends AskingCommand {
                     ExitCode.FAILED, "the value is being rolled out; finish or abort the roll-out first");
         }
         String path = secret.path("path").asText();
-        String layer = SealedText.layerOf(path)
+        String layer = LayerPath.split(path)
+                .map(LayerPath::layer)
                 .orElseThrow(() -> new CommandFailure(
                         ExitCode.FAILED,
                         "the entry cannot hold a secret, because it is not below <application>/<profile>/"));
@@ -250,7 +252,6 @@ public final class ConfigSecretsCommand extends AskingCommand {
         Map<String, String> headers = new HashMap<>(JSON);
         headers.put("If-Match", "\"" + secret.path("mod_revision") + "\"");
         change.send(
-                this,
                 "/v1/config/" + Endpoint.encode(secret.path("path").asText()) + UNANIMOUS + "&comment="
                         + Endpoint.encode(comment),
                 url -> ask("PUT", url, value.unsafeArray(), headers));

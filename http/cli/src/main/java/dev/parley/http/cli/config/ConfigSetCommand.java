@@ -1,7 +1,6 @@
 package dev.parley.http.cli.config;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -12,6 +11,7 @@ import dev.parley.http.cli.shared.terminal.Confirmation;
 import dev.parley.http.cli.shared.terminal.FreeText;
 import dev.parley.http.cli.shared.terminal.OneLine;
 import dev.parley.http.cli.shared.terminal.StreamKind;
+import dev.parley.store.data.LayerPath;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -140,7 +140,7 @@ public final class ConfigSetCommand extends AskingCommand {
     }
 
     private NodeAnswer send(String method, String target, byte[] body, Map<String, String> headers) {
-        return unseal.send(target, attempt -> change.send(this, attempt, url -> ask(method, url, body, headers)));
+        return unseal.send(target, attempt -> change.send(attempt, url -> ask(method, url, body, headers)));
     }
 
     private byte[] value() {
@@ -150,8 +150,8 @@ public final class ConfigSetCommand extends AskingCommand {
                 throw usageError("with --secret, pass the value on standard input, because other users can see"
                         + " the arguments of a command");
             }
-            NodeAnswer sealing =
-                    Sealing.seal(this, terminal, SealedText.layerOf(path).orElse(""));
+            NodeAnswer sealing = Sealing.seal(
+                    this, terminal, LayerPath.split(path).map(LayerPath::layer).orElse(""));
             return EntryChange.quoted(sealing.json().path("sealed").asText());
         }
         byte[] content = content(1, json);

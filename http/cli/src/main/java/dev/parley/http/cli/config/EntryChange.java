@@ -3,14 +3,13 @@ package dev.parley.http.cli.config;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.parley.coordination.secret.SealedText;
-import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.config.release.ChangePlan;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.UnsealOption;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.store.data.LayerPath;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -38,8 +37,7 @@ final class EntryChange {
      * @param ifRevision the revision that the entry must have; negative for any
      */
     void plan(UnsealOption unseal, long ifRevision, Consumer<Supplier<String>> confirm) {
-        if (json.isMissingNode()
-                || SealedText.layerOf(path).filter(LayerNames::isLayer).isEmpty()) {
+        if (json.isMissingNode() || LayerPath.of(path).isEmpty()) {
             return;
         }
         ObjectNode intent = Endpoint.JSON.createObjectNode();
@@ -47,8 +45,7 @@ final class EntryChange {
         if (ifRevision >= 0) {
             set.put("if_revision", ifRevision);
         }
-        plan = ChangePlan.requestIfSupported(
-                command, url -> unseal.send(url, attempt -> command.post(attempt, intent)));
+        plan = ChangePlan.requestIfSupported(url -> unseal.send(url, attempt -> command.post(attempt, intent)));
         plan.ifPresent(shown -> {
             shown.warnings().forEach(warning -> command.note("warning: " + warning));
             if (shown.isDestructive()) {

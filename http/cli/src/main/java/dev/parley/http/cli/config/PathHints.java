@@ -1,10 +1,10 @@
 package dev.parley.http.cli.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.cli.config.files.PlanReport;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.store.data.LayerPath;
 import java.util.Optional;
 
 /**
@@ -17,9 +17,8 @@ record PathHints(String layer, String entry, JsonNode entries) {
     /** Empty if the path is not in a layer, or if the layer cannot be read. A missing hint must not fail a command. */
     static Optional<PathHints> read(AskingCommand command, String path) {
         try {
-            return SealedText.layerOf(path)
-                    .map(layer ->
-                            new PathHints(layer, path.substring(layer.length()), Sealing.entries(command, layer)));
+            return LayerPath.split(path)
+                    .map(parts -> new PathHints(parts.layer(), parts.entry(), Sealing.entries(command, parts.layer())));
         } catch (CommandFailure unreadable) {
             return Optional.empty();
         }

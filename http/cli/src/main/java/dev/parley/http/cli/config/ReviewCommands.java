@@ -60,7 +60,7 @@ public final class ReviewCommands {
     private static Optional<ChangePlan> plan(AskingCommand command, String id) {
         ObjectNode intent = Endpoint.JSON.createObjectNode().put("review", id);
         try {
-            return ChangePlan.requestIfSupported(command, url -> command.post(url, intent));
+            return ChangePlan.requestIfSupported(url -> command.post(url, intent));
         } catch (CommandFailure failure) {
             if (failure.status() == 0 && failure.exitCode() == ExitCode.UNAVAILABLE) {
                 throw failure;

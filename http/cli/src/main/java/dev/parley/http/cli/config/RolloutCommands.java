@@ -9,6 +9,7 @@ import dev.parley.http.cli.shared.client.EmergencyOption;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.FailureMessages;
 import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.client.RolloutStates;
 import dev.parley.http.cli.shared.client.Targets;
 import dev.parley.http.cli.shared.client.UnsealOption;
 import dev.parley.http.cli.shared.client.UntriedOption;
@@ -134,7 +135,7 @@ final class RolloutCommands {
             entry.plan(unseal, -1, question -> confirmation.require(terminal, question));
             ObjectNode body = change.body(entry.release(), comment);
             change.printResult(
-                    this, unseal.send(change.url(), attempt -> change.send(this, attempt, url -> post(url, body))));
+                    this, unseal.send(change.url(), attempt -> change.send(attempt, url -> post(url, body))));
         }
     }
 
@@ -179,9 +180,8 @@ final class RolloutCommands {
         public void run() {
             NodeAnswer answer = askAbout(this, id, () -> get(URL + "/" + Endpoint.encodeName(id) + "?limit=1000"));
             StringBuilder text = new StringBuilder(line(answer.json(), true));
-            String state = answer.json().path("state").asText();
-            boolean isReverted = List.of("stopped", "aborted").contains(state);
-            if (isReverted) {
+            JsonNode state = answer.json().path("state");
+            if (RolloutStates.isReverted(state)) {
                 text.append("\n  the change was reverted");
             }
             ReviewText.authorization(answer.json())
@@ -197,9 +197,8 @@ final class RolloutCommands {
                                         ? ": " + health.path("reason").asText()
                                         : "");
             }
-            Targets.of(answer.json())
-                    .lines(isReverted || state.equals("finished"))
-                    .forEach(line -> text.append("\n  ").append(line));
+            Targets.of(answer.json()).lines(!RolloutStates.isUnderWay(state)).forEach(line -> text.append("\n  ")
+                    .append(line));
             for (JsonNode report : answer.json().path("reports")) {
                 text.append("\n  ").append(report.path("client").asText()).append("  ");
                 text.append(report.path("status").asText());
@@ -231,15 +230,14 @@ final class RolloutCommands {
                     advice(rollout).forEach(this::note);
                     shown = line;
                 }
-                switch (rollout.path("state").asText()) {
-                    case "running", "paused" -> LockSupport.parkNanos(LOOK_EVERY.toNanos());
-                    case "finished" -> {
-                        return;
-                    }
-                    default ->
-                        throw new CommandFailure(
-                                ExitCode.FAILED, "the roll-out did not finish, and its change was reverted");
+                if (RolloutStates.isFinished(rollout.path("state"))) {
+                    return;
                 }
+                if (!RolloutStates.isUnderWay(rollout.path("state"))) {
+                    throw new CommandFailure(
+                            ExitCode.FAILED, "the roll-out did not finish, and its change was reverted");
+                }
+                LockSupport.parkNanos(LOOK_EVERY.toNanos());
             }
         }
 

@@ -4,12 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.fixture.ProtectedNode;
+import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -165,5 +171,31 @@ final class AppCommandsTest {
                 "admin", "app delete shop", "roll-out " + admin("config set shop/prod/added 1 --stage zone=a:1h"));
 
         assertEquals("hunter2", node.output("instance", "config get shop/prod/password --secret"));
+    }
+
+    @Test
+    void theApproverOfARenameIsToldWhoWouldBeLockedOut() {
+        admin("config set cart/prod/n 1");
+        admin("app new cart --profile prod --out " + directory.resolve("cart"));
+        String review = node.output("dev", "app rename cart basket --review");
+        assertTrue(admin("config review show " + review).contains("the user cart.prod may read cart but not basket"));
+        assertFalse(node.output("lead", "config review show " + review).contains("cart.prod"));
+        node.runAtTerminal("lead", "config review approve " + review, "n\n")
+                .assertFails(ExitCode.FAILED, "will get 403");
+        node.run("lead", "config review approve " + review).assertFails(ExitCode.OK, "parley app rename cart basket");
+
+        admin("app rename cart basket");
+        assertEquals("1", node.output("cart", "config get basket/prod/n"));
+        assertFalse(admin("config review show " + admin("app rename basket bag --review"))
+                .contains("will get 403"));
+    }
+
+    @Test
+    void aRenameCopiesRulesOfAProtectionThatThisVersionDoesNotKnow() {
+        ObjectNode policy = Endpoint.JSON.createObjectNode().put("approvals", 1).put("future_rule", true);
+        JsonNode listed = policy.deepCopy().put("prefix", "shop/").put("author", "ann");
+        var access = new AppAccess("shop", MissingNode.getInstance(), MissingNode.getInstance());
+        List<AppStep> steps = new AppAttachments("shop", Map.of(), Map.of("shop/", listed), access).copies("store");
+        assertEquals(policy, steps.getFirst().body().orElseThrow());
     }
 }

@@ -1,9 +1,12 @@
 package dev.parley.http.api.answer;
 
+import dev.parley.http.message.Durations;
 import dev.parley.http.message.JsonWriter;
+import dev.parley.http.message.Times;
 import dev.parley.store.command.ConfigScope;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Version;
+import dev.parley.store.rollout.RolloutPlan;
 import dev.parley.store.view.Clearance;
 import dev.parley.store.view.ConfigEntry;
 import dev.parley.store.view.ConfigProposal;
@@ -85,5 +88,31 @@ public final class ConfigJson {
 
     public static String id(ConfigProposal proposal) {
         return Long.toString(proposal.id());
+    }
+
+    public static void stages(JsonWriter json, String name, List<RolloutPlan.Stage> stages, List<Rollout.Begun> begun) {
+        json.name(name).array();
+        for (int i = 0; i < stages.size(); i++) {
+            stage(json, stages.get(i), begun, i);
+        }
+        json.endArray();
+    }
+
+    private static void stage(JsonWriter json, RolloutPlan.Stage stage, List<Rollout.Begun> begun, int index) {
+        if (stage.audience().instances() > 0) {
+            json.object().name("instances").number(stage.audience().instances());
+        } else {
+            json.object().name("percent").number(stage.audience().percent());
+        }
+        List<String> labels = stage.audience().labels();
+        if (!labels.isEmpty()) {
+            json.name("labels").text(String.join(",", labels));
+        }
+        json.name("for").text(Durations.format(stage.length()));
+        if (index < begun.size()) {
+            json.name("revision").number(begun.get(index).revision());
+            json.name("at").text(Times.format(begun.get(index).atMillis()));
+        }
+        json.end();
     }
 }

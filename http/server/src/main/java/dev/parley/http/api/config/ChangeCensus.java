@@ -19,6 +19,7 @@ import dev.parley.store.config.ConfigLevel;
 import dev.parley.store.config.ProtectionCheck;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.LayerPath;
 import dev.parley.store.data.MapView;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.rollout.Census;
@@ -76,7 +77,8 @@ public record ChangeCensus(FleetDirectory directory, SealingKeys keys) {
 
     /** Only a caller who may open the secrets learns that they are equal, or sealing a guess would test it. */
     private boolean reseals(Caller caller, OpenRead read, ConfigCommand.ConfigChange change) {
-        Optional<String> layer = SealedText.layerOf(change.path().toString()).filter(ConfigChanges.mayOpen(caller));
+        Optional<String> layer =
+                LayerPath.split(change.path()).map(LayerPath::layer).filter(ConfigChanges.mayOpen(caller));
         Optional<Bytes> stored = read.get(Keyspace.CONFIG, change.path())
                 .map(live -> ConfigEntry.of(live).json());
         if (layer.isEmpty()

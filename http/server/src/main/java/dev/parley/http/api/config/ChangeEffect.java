@@ -1,17 +1,24 @@
 package dev.parley.http.api.config;
 
 import com.google.common.collect.Iterables;
+import dev.parley.http.api.instance.FleetDirectory;
+import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.ProfileEffect;
 import dev.parley.http.appconfig.ValueChange;
+import dev.parley.http.fleet.LiveInstances;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Texts;
+import dev.parley.store.rollout.Target;
+import dev.parley.store.view.ApplicationSchemas;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the member {@code effect} of a plan or a dry run: the profiles of applications that would get other values outside of any roll-out. */
+/** Writes the member {@code effect} of a plan or a dry run: the targets that would get other values outside of any roll-out. */
 public final class ChangeEffect {
     /** Values are listed only on request, because pipelines print the effect into their logs. */
     public static final String VALUES = "values";
@@ -40,21 +47,23 @@ public final class ChangeEffect {
         this.withValues = withValues;
     }
 
-    public void write(List<ConfigChange> changes) {
+    public void write(OpenRead read, List<ConfigChange> changes, FleetDirectory directory) {
+        LiveInstances readers = ApplicationSchemas.touchedBy(changes).isEmpty()
+                ? new LiveInstances(Map.of(), true)
+                : directory.recentReaders(read.view());
         json.name("effect").object().name("affected").array();
-        layers.affectedProfiles(changes).forEach(this::add);
-        json.endArray()
-                .name("unaffected")
-                .number(unaffected)
-                .name("omitted")
-                .number(omitted)
-                .end();
+        ProposedLayers.targetsOf(read, changes).all(readers).forEach(this::add);
+        json.endArray().name("unaffected").number(unaffected).name("omitted").number(omitted);
+        if (!readers.isComplete()) {
+            json.name("instances_unknown").bool(true);
+        }
+        json.end();
     }
 
-    private void add(ProposedLayers.ServiceProfile affected) {
+    private void add(Target affected) {
         if (listed == PROFILES_MAX
                 || chars > CHARS_MAX
-                || !layers.missingPermissions(affected.prefixes()).isEmpty()
+                || !layers.missingPermissions(LayerNames.prefixes(affected)).isEmpty()
                 || !layers.mayList(affected.application())) {
             omitted++;
             return;
@@ -76,7 +85,7 @@ public final class ChangeEffect {
                 .name("application")
                 .text(affected.application())
                 .name("profile")
-                .text(affected.profile())
+                .text(String.join(",", affected.profiles()))
                 .name("differences")
                 .number(effect.differences());
         writeTexts("added", effect.added());

@@ -1,6 +1,7 @@
 package dev.parley.http.api.config;
 
 import dev.parley.coordination.config.ConfigProposer;
+import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.answer.ProtectionAnswers;
 import dev.parley.http.api.caller.Caller;
@@ -17,6 +18,7 @@ import dev.parley.store.command.Outcome;
 import dev.parley.store.config.ProtectionCheck;
 import dev.parley.store.data.Key;
 import dev.parley.store.rollout.Census;
+import dev.parley.store.rollout.RolloutPlan;
 import dev.parley.store.view.ApplicationSchemas;
 import dev.parley.store.view.CommandNeeds;
 import java.util.ArrayList;
@@ -27,7 +29,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Lists the {@code obstacles} of a dry run or a refusal: why the caller could not make the change now, although the change is valid. */
-final class ChangeObstacles {
+public final class ChangeObstacles {
+    private static final String SUGGESTED_STAGES = "suggested_stages";
+
     private ChangeObstacles() {}
 
     private record Obstacle(ProblemType problem, String type, Key path, Outcome.Restricted refusal) {}
@@ -36,13 +40,27 @@ final class ChangeObstacles {
             JsonWriter json, Caller caller, OpenRead read, ConfigProposer.Request change, Optional<Census> census) {
         json.name("obstacles").array();
         firstForbidden(caller, change.paths(), change).ifPresent(path -> write(json, "permission-denied", path));
-        List<Obstacle> restrictions = find(caller, read, change, census);
+        ProtectionCheck check = protections(read, change, census);
+        List<Obstacle> restrictions = find(caller, check, change);
         if (!restrictions.isEmpty()
                 && RollbackClaim.verify(caller, read, change).passesProtections()) {
             json.endArray().name("overridden").array();
         }
         restrictions.forEach(obstacle -> write(json, obstacle.type(), obstacle.path()));
         json.endArray();
+        if (restrictions.stream().anyMatch(obstacle -> obstacle.problem() == ProblemType.NEEDS_ROLLOUT)) {
+            ConfigJson.stages(json, SUGGESTED_STAGES, check.suggestedStages(), List.of());
+        }
+    }
+
+    /** Adds stages that all protections accept to the refusal of a change that needs a roll-out, in the members that a plan has. */
+    public static Problem withStages(Problem refusal, ProtectionCheck check) {
+        List<RolloutPlan.Stage> suggested = check.suggestedStages();
+        Optional<List<RolloutPlan.Stage>> defaults = check.defaultStages();
+        return refusal.with(json -> {
+            ConfigJson.stages(json, SUGGESTED_STAGES, suggested, List.of());
+            defaults.ifPresent(stages -> ConfigJson.stages(json, "stages", stages, List.of()));
+        });
     }
 
     /** Adds everything else that the change lacks to its refusal, so that one more attempt is enough. */
@@ -57,7 +75,8 @@ final class ChangeObstacles {
         }
         Outcomes.Asked asked = ConfigChanges.asked(request.caller(), change.command());
         try (OpenRead read = new ReadLevel(true, 0, Optional.empty(), change.timeout()).open(request.replica())) {
-            List<Obstacle> obstacles = find(request.caller(), read, change, census);
+            ProtectionCheck check = protections(read, change, census);
+            List<Obstacle> obstacles = find(request.caller(), check, change);
             String others = obstacles.stream()
                     .filter(obstacle -> obstacle.problem() != refusal.type())
                     .map(obstacle -> " " + ProtectionAnswers.requirement(obstacle.refusal(), asked))
@@ -68,7 +87,8 @@ final class ChangeObstacles {
                             + (layer.isEmpty() ? "the configuration" : layer)
                             + " was empty at that revision, or would be empty afterwards.")
                     .orElse("");
-            return refusal.withDetail(refusal.detail() + others + emptied).with(json -> {
+            Problem advised = check.planRefusal(change.plan()).isPresent() ? withStages(refusal, check) : refusal;
+            return advised.withDetail(refusal.detail() + others + emptied).with(json -> {
                 json.name("obstacles").array();
                 for (Obstacle obstacle : obstacles) {
                     json.object().name("type").text(obstacle.type());
@@ -84,10 +104,12 @@ final class ChangeObstacles {
         }
     }
 
-    private static List<Obstacle> find(
-            Caller caller, OpenRead read, ConfigProposer.Request change, Optional<Census> census) {
-        ProtectionCheck check = ProtectionCheck.ofPaths(read.view(), read.revision(), change.paths())
+    private static ProtectionCheck protections(OpenRead read, ConfigProposer.Request change, Optional<Census> census) {
+        return ProtectionCheck.ofPaths(read.view(), read.revision(), change.paths())
                 .with(census);
+    }
+
+    private static List<Obstacle> find(Caller caller, ProtectionCheck check, ConfigProposer.Request change) {
         List<Obstacle> obstacles = new ArrayList<>();
         if (check.freezeRefusal().orElse(null) instanceof Outcome.Frozen frozen) {
             obstacles.add(new Obstacle(ProblemType.FROZEN, "frozen", frozen.path(), frozen));

@@ -88,7 +88,8 @@ public record DryRun(ConfigChanges changes, ApiRequest request) {
                         rules,
                         TargetMarks.NONE.accepting(rules.named(untried), TargetMarks.Acceptance.by(caller.user()))));
         if (detail != Detail.VALIDITY) {
-            new ChangeEffect(layers, json, detail == Detail.VALUES).write(change.changes());
+            new ChangeEffect(layers, json, detail == Detail.VALUES)
+                    .write(read, change.changes(), changes.censuses().directory());
             ChangeObstacles.write(json, caller, read, change, census);
         }
     }

@@ -1,8 +1,6 @@
 package dev.parley.http.api.config;
 
 import com.google.common.primitives.Ints;
-import dev.parley.coordination.secret.SealedText;
-import dev.parley.http.api.config.ProposedLayers.ServiceProfile;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.appconfig.DeliveryCheck;
@@ -11,14 +9,18 @@ import dev.parley.http.appconfig.ProfileEffect;
 import dev.parley.http.appconfig.RelatedEntries;
 import dev.parley.http.appconfig.UnrepresentableConfig;
 import dev.parley.http.appconfig.ValueChange;
+import dev.parley.http.message.Problem;
+import dev.parley.http.message.ProblemType;
 import dev.parley.store.command.ConfigCommand.ProposeChecked;
 import dev.parley.store.command.ReviewedChange;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.LayerPath;
 import dev.parley.store.data.Version;
 import dev.parley.store.merkle.Sha256;
+import dev.parley.store.rollout.Target;
 import dev.parley.store.view.ApplicationSchemas;
 import dev.parley.store.view.ConfigEntry;
 import java.security.MessageDigest;
@@ -28,11 +30,12 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A digest of what approving a review would do at one revision. It covers the values that each affected profile gets before and after, and
+ * A digest of what approving a review would do at one revision. It covers the values that each single profile gets before and after, and
  * the stored entries and schemas that the review replaces. It does not depend on who asks.
  *
  * <p>Digests are stored with open reviews, so a version that computes them differently makes those reviews outdated.
@@ -57,12 +60,12 @@ public record EffectDigest(Bytes digest, long revision, SortedMap<String, Bytes>
         List<String> deleted = deletedApplications(layers, change).toList();
         layers.restrictTo(relatedTo(change)::includes);
         SortedMap<String, Bytes> parts = new TreeMap<>();
-        layers.affectedProfiles(change.changes()).stream()
-                .collect(Collectors.groupingBy(ServiceProfile::application))
-                .forEach((application, profiles) -> parts.put(
+        ProposedLayers.targetsOf(read, change.changes()).withOneProfile().stream()
+                .collect(Collectors.groupingBy(Target::application))
+                .forEach((application, targets) -> parts.put(
                         application,
                         earlier.flatMap(known -> known.currentPart(read, application))
-                                .orElseGet(() -> part(layers, profiles))));
+                                .orElseGet(() -> part(layers, targets))));
 
         MessageDigest digest = Sha256.begin();
         parts.values().forEach(part -> digest.update(part.unsafeArray()));
@@ -77,10 +80,40 @@ public record EffectDigest(Bytes digest, long revision, SortedMap<String, Bytes>
         return new EffectDigest(Bytes.wrap(digest.digest()), read.revision(), parts);
     }
 
+    /**
+     * Whether the change now means something else for one of the targets than it did at an earlier revision. This covers the targets that
+     * depend on which instances are running, and that a stored digest therefore cannot include. Both sides use the same targets, so
+     * instances that come or go make no difference by themselves.
+     *
+     * @return also true if the history no longer has the layers of that revision
+     * @throws Problem if the request's time or memory is used up
+     */
+    public static boolean differsSince(
+            long revision,
+            List<Target> targets,
+            ApiRequest request,
+            OpenRead read,
+            ReviewedChange change,
+            BooleanSupplier isOverdue) {
+        Function<OpenRead, Bytes> digestAt = snapshot -> {
+            var layers = new ProposedLayers(snapshot, request, change.changes(), isOverdue);
+            layers.restrictTo(relatedTo(change)::includes);
+            return part(layers, targets);
+        };
+        try {
+            return !ConfigReads.at(read, "revision", revision, digestAt).equals(digestAt.apply(read));
+        } catch (Problem problem) {
+            if (problem.type() != ProblemType.COMPACTED) {
+                throw problem;
+            }
+            return true;
+        }
+    }
+
     private static RelatedEntries relatedTo(ReviewedChange change) {
         return new RelatedEntries(change.paths().stream()
-                .map(Key::toString)
-                .flatMap(path -> SealedText.layerOf(path).map(layer -> path.substring(layer.length())).stream())
+                .flatMap(path -> LayerPath.split(path).stream())
+                .map(LayerPath::entry)
                 .toList());
     }
 
@@ -90,12 +123,12 @@ public record EffectDigest(Bytes digest, long revision, SortedMap<String, Bytes>
                 : Optional.ofNullable(byApplication.get(application));
     }
 
-    private static Bytes part(ProposedLayers layers, List<ServiceProfile> profiles) {
+    private static Bytes part(ProposedLayers layers, List<Target> targets) {
         MessageDigest digest = Sha256.begin();
         boolean differs = false;
-        for (ServiceProfile profile : profiles) {
-            ProfileEffect effect = layers.effectOn(profile);
-            boolean breaks = !effect.problems().isEmpty() && isDeliverable(layers, profile);
+        for (Target target : targets) {
+            ProfileEffect effect = layers.effectOn(target);
+            boolean breaks = !effect.problems().isEmpty() && isDeliverable(layers, target);
             if (effect.differences() == 0 && !breaks && effect.warnings().isEmpty()) {
                 continue;
             }
@@ -103,7 +136,7 @@ public record EffectDigest(Bytes digest, long revision, SortedMap<String, Bytes>
             // Problems and warnings are only counted, because their wording may change with an upgrade.
             add(
                     digest,
-                    profile.application() + "/" + profile.profile() + " " + effect.differences() + " " + breaks + " "
+                    target.name() + " " + effect.differences() + " " + breaks + " "
                             + effect.warnings().size());
             for (ValueChange value : effect.values()) {
                 add(digest, value.name());
@@ -115,9 +148,9 @@ public record EffectDigest(Bytes digest, long revision, SortedMap<String, Bytes>
     }
 
     /** A profile that is broken without the change is not broken by it. */
-    private static boolean isDeliverable(ProposedLayers layers, ServiceProfile profile) {
+    private static boolean isDeliverable(ProposedLayers layers, Target target) {
         try {
-            return layers.withMerged(profile.prefixes(), List.of(), DeliveryCheck::of)
+            return layers.withMerged(LayerNames.prefixes(target), List.of(), DeliveryCheck::of)
                     .problems()
                     .isEmpty();
         } catch (UnrepresentableConfig tooLarge) {

@@ -1,7 +1,6 @@
 package dev.parley.http.api.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.parley.coordination.secret.SealedText;
 import dev.parley.coordination.secret.SealingFailure;
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.http.api.read.ReadLevel;
@@ -24,6 +23,7 @@ import dev.parley.store.access.Verb;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.LayerPath;
 import dev.parley.store.data.Version;
 import dev.parley.store.view.ConfigEntry;
 import io.javalin.http.Context;
@@ -63,7 +63,7 @@ public final class OpenSecretResource implements Resource {
             request.trail().describe("show the secret " + AuditText.name(location.toString()));
         }
         return ConfigReads.answer(level, request.replica(), read -> {
-            Optional<String> layer = SealedText.layerOf(path.toString());
+            Optional<String> layer = LayerPath.split(path).map(LayerPath::layer);
             // An earlier version may be a password in plain text, so the permission does not depend on the value.
             layer.map(HistoryRedactor::toOpen).ifPresent(request.caller()::require);
             Version.Live entry = read.get(Keyspace.CONFIG, path)

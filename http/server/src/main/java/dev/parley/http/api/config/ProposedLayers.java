@@ -1,6 +1,5 @@
 package dev.parley.http.api.config;
 
-import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.appconfig.ConfigLayer;
@@ -8,6 +7,7 @@ import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.MergedConfig;
 import dev.parley.http.appconfig.ProfileEffect;
 import dev.parley.http.appconfig.UnrepresentableConfig;
+import dev.parley.http.fleet.ChangeTargets;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.store.access.AccessKind;
@@ -18,6 +18,8 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.LayerPath;
+import dev.parley.store.rollout.Target;
 import dev.parley.store.view.ApplicationSchemas;
 import dev.parley.store.view.ConfigEntry;
 import dev.parley.store.view.Rollouts;
@@ -92,7 +94,8 @@ public final class ProposedLayers {
     }
 
     private void addPending(long id, Key path) {
-        pending.computeIfAbsent(SealedText.layerOf(path.toString()).orElse(path.toString()), absent -> new TreeMap<>())
+        pending.computeIfAbsent(
+                        LayerPath.split(path).map(LayerPath::layer).orElse(path.toString()), absent -> new TreeMap<>())
                 .computeIfAbsent(id, absent -> new TreeSet<>())
                 .add(path);
     }
@@ -104,37 +107,22 @@ public final class ProposedLayers {
         return ids;
     }
 
-    /** One profile of one application. */
-    public record ServiceProfile(String application, String profile) {
-        public List<String> prefixes() {
-            return LayerNames.prefixes(List.of(application), List.of(profile));
+    /** The caller's permissions do not restrict the result. */
+    public static ChangeTargets targetsOf(OpenRead read, List<ConfigChange> changes) {
+        var targets = new ChangeTargets(read.view(), read.revision(), changes);
+        if (!targets.isComplete()) {
+            throw ConfigAppListResource.tooManyLayers(read);
         }
-    }
-
-    /** The profiles that read a layer of the proposed changes, sorted. The caller's permissions do not restrict the result. */
-    public List<ServiceProfile> affectedProfiles(List<ConfigChange> changes) {
-        Set<String> applications = ApplicationSchemas.touchedBy(changes);
-        if (applications.contains(LayerNames.SHARED)) {
-            applications.addAll(storedApplications());
-        }
-        // The shared layers count as an application only while no other application exists.
-        if (applications.size() > 1) {
-            applications.remove(LayerNames.SHARED);
-        }
-        return applications.stream()
-                .flatMap(application -> distinctProfilesOf(application, id -> id == PROPOSAL).stream()
-                        .map(profile -> new ServiceProfile(application, profile)))
-                .filter(profile -> changesOf(profile.prefixes()).contains(PROPOSAL))
-                .toList();
+        return targets;
     }
 
     /**
-     * What the proposed changes mean for a profile outside of any roll-out.
+     * What the proposed changes mean for a target outside of any roll-out.
      *
      * @throws Problem if the request's time or memory is used up
      */
-    public ProfileEffect effectOn(ServiceProfile profile) {
-        List<String> prefixes = profile.prefixes();
+    public ProfileEffect effectOn(Target target) {
+        List<String> prefixes = LayerNames.prefixes(target);
         try {
             return withMerged(
                     prefixes,
@@ -143,13 +131,6 @@ public final class ProposedLayers {
         } catch (UnrepresentableConfig tooLarge) {
             return ProfileEffect.undeliverable(tooLarge.sentence());
         }
-    }
-
-    /** The applications that have stored layers, sorted. */
-    Set<String> storedApplications() {
-        return ConfigAppListResource.layers(read, KeyRange.ALL).stream()
-                .map(LayerNames::applicationOf)
-                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** The profiles, including the base, for which the application has a layer now or gets one from the selected changes. */
@@ -208,8 +189,9 @@ public final class ProposedLayers {
 
     /** As in the list of applications, the caller learns the name of an application only if one of its layers is readable. */
     boolean mayList(String application) {
-        return profilesOf(application, id -> true).stream()
-                .anyMatch(profile -> request.caller().may(toRead(LayerNames.prefix(application, profile))));
+        return request.caller().may(toRead(application + "/"))
+                || profilesOf(application, id -> true).stream()
+                        .anyMatch(profile -> request.caller().may(toRead(LayerNames.prefix(application, profile))));
     }
 
     private static Need toRead(String prefix) {

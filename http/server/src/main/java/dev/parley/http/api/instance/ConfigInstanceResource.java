@@ -103,13 +103,14 @@ public final class ConfigInstanceResource implements Resource {
     }
 
     private Answer census(Context ctx) {
-        InternalResource.requireSecret(ApiRequest.of(ctx), internal);
+        ApiRequest request = ApiRequest.of(ctx);
+        InternalResource.requireSecret(request, internal);
+        InstanceRegistry.Roster roster =
+                request.someParams(List.of(FleetDirectory.RECENT_READERS)).flag(FleetDirectory.RECENT_READERS)
+                        ? directory.own().recentReaders()
+                        : directory.own().roster();
         try {
-            return Answer.of(200)
-                    .body(
-                            Answer.JSON,
-                            FleetDirectory.JSON.writeValueAsBytes(
-                                    directory.own().roster()));
+            return Answer.of(200).body(Answer.JSON, FleetDirectory.JSON.writeValueAsBytes(roster));
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }

@@ -25,13 +25,20 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /** Asks the nodes of the cluster for the instances that are connected to them. Thread-safe. */
 public final class FleetDirectory {
     static final String INTERNAL_PATH = "/internal/v1/config-instances";
 
+    /** Asks for {@link InstanceRegistry#recentReaders}. An older node ignores this parameter, and lists its live instances. */
+    static final String RECENT_READERS = "recent_readers";
+
     private static final Duration PEER_TIMEOUT = Duration.ofSeconds(3);
+
+    /** Every plan asks for the recent readers, so a node that hangs must not delay it for long. */
+    private static final long READERS_TIMEOUT_MILLIS = 1_500;
 
     /** By then the clients of a node that hangs have given up on their polls, and have moved to another node. */
     private static final long FAILOVER_NANOS = Duration.ofSeconds(30).toNanos();
@@ -84,14 +91,39 @@ public final class FleetDirectory {
                     Optional.ofNullable(responses.get(member.node())).flatMap(CompletableFuture::join);
             if (roster.isPresent()) {
                 silences.remove(member.node());
-                roster.get().byApplication().forEach((application, sightings) -> byApplication
-                        .computeIfAbsent(application, absent -> new ArrayList<>())
-                        .addAll(sightings));
+                addAll(roster.get(), byApplication);
             }
             isComplete &= roster.map(present -> !present.truncated() && !present.overflowed())
                     .orElseGet(() -> isGivenUp(member.node()));
         }
         return new LiveInstances(byApplication, isComplete);
+    }
+
+    /** At least one instance for each target that was read recently from a running node. */
+    public LiveInstances recentReaders(MapView view) {
+        var responses = askOthers(
+                Members.all(view).stream()
+                        .filter(member -> isRunning(view, member))
+                        .toList(),
+                INTERNAL_PATH + "?" + RECENT_READERS + "=true",
+                Roster.class);
+        responses.replaceAll((node, response) ->
+                response.completeOnTimeout(Optional.empty(), READERS_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS));
+        responses.put(own.node(), CompletableFuture.completedFuture(Optional.of(own.recentReaders())));
+        List<Roster> rosters = responses.values().stream()
+                .flatMap(response -> response.join().stream())
+                .toList();
+        Map<String, List<Sighting>> byApplication = new HashMap<>();
+        rosters.forEach(roster -> addAll(roster, byApplication));
+        return new LiveInstances(
+                byApplication,
+                rosters.size() == responses.size() && rosters.stream().noneMatch(Roster::truncated));
+    }
+
+    private static void addAll(Roster roster, Map<String, List<Sighting>> byApplication) {
+        roster.byApplication().forEach((application, sightings) -> byApplication
+                .computeIfAbsent(application, absent -> new ArrayList<>())
+                .addAll(sightings));
     }
 
     /** Records that the node cannot be asked, and returns whether its clients have had the time to move. */

@@ -13,8 +13,10 @@ import dev.parley.http.message.Answer;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Request;
 import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Limits;
 import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.rollout.ConfigClient;
+import dev.parley.store.rollout.Target;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -47,6 +49,9 @@ public final class InstanceRegistry implements WaitingClients {
 
     /** About 30,000 instances. */
     private static final long CENSUS_BYTES_MAX = 14 << 20;
+
+    /** An instance that is restarting, or that reads only when it starts, will still get a change. */
+    private static final long RECENT_MILLIS = TimeUnit.DAYS.toMillis(1);
 
     private static final Details WITH_SESSION = new Details(true, ProgramScope.ALL, "", false, Report.NONE);
 
@@ -251,6 +256,23 @@ public final class InstanceRegistry implements WaitingClients {
                     .add(entry.getValue()));
         }
         return new Roster(byApplication, false, incompleteUntilNanos - nanos.getAsLong() > 0);
+    }
+
+    /** One anonymous, connected stand-in for each target that was read recently, so the size does not grow with the fleet. */
+    Roster recentReaders() {
+        List<Target> targets = snapshot(instance -> !instance.profiles().isEmpty()).entrySet().stream()
+                .filter(entry -> entry.getValue().absentMillis() < RECENT_MILLIS)
+                .map(Map.Entry::getKey)
+                .flatMap(instance -> instance.applications().stream()
+                        .map(application -> Target.of(application, instance.profiles())))
+                .distinct()
+                .limit(Limits.TARGETS_MAX)
+                .toList();
+        Map<String, List<Sighting>> byApplication = new HashMap<>();
+        targets.forEach(target -> byApplication
+                .computeIfAbsent(target.application(), absent -> new ArrayList<>())
+                .add(new Sighting("", List.of(), target.profiles(), node, 0, null)));
+        return new Roster(byApplication, targets.size() == Limits.TARGETS_MAX, false);
     }
 
     private Map<Instance, Sighting> snapshot(Predicate<Instance> selected) {

@@ -1,6 +1,5 @@
 package dev.parley.http.api.overview;
 
-import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.RolloutAccess;
 import dev.parley.http.api.review.ReviewEffects;
@@ -12,6 +11,7 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.LayerPath;
 import dev.parley.store.view.Reviews;
 import dev.parley.store.view.Rollout;
 import dev.parley.store.view.Rollouts;
@@ -88,7 +88,7 @@ final class LayerActivity {
 
     private static List<String> layersOf(List<Key> paths) {
         return paths.stream()
-                .flatMap(path -> SealedText.layerOf(path.toString()).stream())
+                .flatMap(path -> LayerPath.split(path).map(LayerPath::layer).stream())
                 .distinct()
                 .filter(LayerNames::isLayer)
                 .toList();

@@ -1,6 +1,7 @@
 package dev.parley.http.api.plan;
 
 import dev.parley.coordination.config.ConfigProposer;
+import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.config.ChangeEffect;
 import dev.parley.http.api.config.ConfigChanges;
 import dev.parley.http.api.config.DryRun;
@@ -9,7 +10,6 @@ import dev.parley.http.api.config.ResultWarnings;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.rollout.RolloutBody;
-import dev.parley.http.api.rollout.RolloutJson;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
@@ -82,7 +82,8 @@ public final class ConfigPlanResource implements Resource {
             JsonWriter json = new JsonWriter(1 << 10, request.heap()).object();
             json.name("revision").number(read.revision());
             if (kind.equals("review")) {
-                new ReviewPlan(planning, changes.nanos()).write(json, body.requiredText(kind), params);
+                new ReviewPlan(planning, changes.censuses().directory(), changes.nanos())
+                        .write(json, body.requiredText(kind), params);
             } else {
                 write(json, planning, params, body, draft(planning, kind, body));
             }
@@ -215,7 +216,7 @@ public final class ConfigPlanResource implements Resource {
         if (stages.isEmpty()) {
             ProtectionCheck.ofPaths(planning.read().view(), planning.read().revision(), change.paths())
                     .defaultStages()
-                    .ifPresent(defaults -> RolloutJson.stages(json, defaults, List.of()));
+                    .ifPresent(defaults -> ConfigJson.stages(json, "stages", defaults, List.of()));
         }
     }
 }

@@ -1,6 +1,5 @@
 package dev.parley.http.api.plan;
 
-import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.api.config.ProposedLayers;
 import dev.parley.http.api.config.ReleaseBody;
 import dev.parley.http.appconfig.ConfigLayer;
@@ -10,6 +9,7 @@ import dev.parley.http.message.JsonObject;
 import dev.parley.http.plan.LayerEditor;
 import dev.parley.http.plan.PlanWarning;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.data.LayerPath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +48,8 @@ record EditEntries(List<ConfigChange> changes) {
     private Map<String, List<ConfigChange>> byReadableLayer(Planning planning) {
         Map<String, List<ConfigChange>> layers = new TreeMap<>();
         for (ConfigChange change : changes) {
-            SealedText.layerOf(change.path().toString())
+            LayerPath.split(change.path())
+                    .map(LayerPath::layer)
                     .filter(prefix ->
                             LayerNames.isLayer(prefix) && planning.caller().may(Planning.toRead(prefix)))
                     .ifPresent(prefix -> layers.computeIfAbsent(prefix, absent -> new ArrayList<>())

@@ -1,6 +1,5 @@
 package dev.parley.http.api.plan;
 
-import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.config.ProposedLayers;
 import dev.parley.http.api.read.OpenRead;
@@ -17,6 +16,7 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.LayerPath;
 import dev.parley.store.data.Version;
 import dev.parley.store.view.ConfigEntry;
 import java.util.ArrayList;
@@ -69,7 +69,10 @@ record Planning(ApiRequest request, OpenRead read) {
         Optional<Version.Live> then = past.get(Keyspace.CONFIG, path);
         if (then.filter(live -> !redactor.redact(read.view(), path, live).equals(live))
                 .isPresent()) {
-            SealedText.layerOf(path.toString()).map(HistoryRedactor::toOpen).ifPresent(caller()::require);
+            LayerPath.split(path)
+                    .map(LayerPath::layer)
+                    .map(HistoryRedactor::toOpen)
+                    .ifPresent(caller()::require);
         }
         return new ConfigChange(path, then.map(live -> ConfigEntry.of(live).json()));
     }

@@ -4,6 +4,7 @@ import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.config.ChangeEffect;
 import dev.parley.http.api.config.ProposedLayers;
 import dev.parley.http.api.config.ResultWarnings;
+import dev.parley.http.api.instance.FleetDirectory;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.message.JsonWriter;
@@ -11,6 +12,7 @@ import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
+import dev.parley.http.plan.PlanWarning;
 import dev.parley.store.access.Verb;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.Outcome;
@@ -19,6 +21,7 @@ import dev.parley.store.config.ReviewCheck;
 import dev.parley.store.data.Key;
 import dev.parley.store.view.ReviewNeeds;
 import dev.parley.store.view.Reviews;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -28,7 +31,7 @@ import java.util.function.LongSupplier;
  *
  * @param nanos a monotonic clock
  */
-record ReviewPlan(Planning planning, LongSupplier nanos) {
+record ReviewPlan(Planning planning, FleetDirectory directory, LongSupplier nanos) {
     void write(JsonWriter json, String id, Params params) {
         OpenRead read = planning.read();
         ReviewCheck check = find(id);
@@ -45,7 +48,7 @@ record ReviewPlan(Planning planning, LongSupplier nanos) {
                 .toList();
         long deadline = nanos.getAsLong() + params.timeout().toNanos();
         var layers = new ProposedLayers(read, planning.request(), changes, () -> nanos.getAsLong() - deadline > 0);
-        new ChangeEffect(layers, json, params.flag(ChangeEffect.VALUES)).write(changes);
+        new ChangeEffect(layers, json, params.flag(ChangeEffect.VALUES)).write(read, changes, directory);
         json.name("obstacles").array();
         if (ProtectionCheck.ofPaths(read.view(), read.revision(), check.paths())
                         .freezeRefusal()
@@ -63,7 +66,9 @@ record ReviewPlan(Planning planning, LongSupplier nanos) {
         new PlanJson(planning, json).writeEntries(changes);
         RolloutList.of(planning, check.paths().stream().map(Key::toString).toList(), Optional.empty())
                 .write(json, planning.caller());
-        ResultWarnings.write(json, ResultWarnings.of(planning.request(), read, changes, true));
+        List<PlanWarning> warnings = new ArrayList<>(ResultWarnings.of(planning.request(), read, changes, true));
+        LostAccess.warning(planning, changes).ifPresent(warnings::add);
+        ResultWarnings.write(json, warnings);
     }
 
     private ReviewCheck find(String text) {

@@ -1,7 +1,6 @@
 package dev.parley.http.api.plan;
 
 import com.google.common.base.Strings;
-import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.api.answer.Compaction;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.config.ConfigReads;
@@ -21,6 +20,7 @@ import dev.parley.store.config.ConfigHistoryItem;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.LayerPath;
 import dev.parley.store.data.Limits;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Rollout;
@@ -100,7 +100,7 @@ record Undo(long revision, String prefix) {
     private static List<String> guarded(Planning planning, List<Key> paths) {
         List<String> entries = paths.stream().map(Key::toString).toList();
         List<String> layers = entries.stream()
-                .map(path -> SealedText.layerOf(path).orElse(path))
+                .map(path -> LayerPath.split(path).map(LayerPath::layer).orElse(path))
                 .distinct()
                 .toList();
         return Stream.of(

@@ -1,6 +1,5 @@
 package dev.parley.http.api.plan;
 
-import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.api.config.ConfigAppListResource;
 import dev.parley.http.api.config.ProposedLayers;
 import dev.parley.http.appconfig.Ambiguities;
@@ -12,6 +11,7 @@ import dev.parley.http.plan.LayerEditor;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.LayerPath;
 import dev.parley.store.view.ConfigEntry;
 import dev.parley.store.view.Rollout;
 import java.util.Comparator;
@@ -53,7 +53,8 @@ final class WholeApplication {
         var changes = new ChangeList("Renaming " + application);
         planning.read().scan(Keyspace.CONFIG, Planning.range(application + "/"), false, (path, live) -> {
             Bytes json = ConfigEntry.of(live).json();
-            Bytes moved = SealedText.layerOf(path.toString())
+            Bytes moved = LayerPath.split(path)
+                    .map(LayerPath::layer)
                     .map(layer -> secrets.move(planning, json, layer, renamed.apply(layer)))
                     .orElse(json);
             changes.add(new ConfigChange(LayerEditor.keyOf(renamed.apply(path.toString())), Optional.of(moved)));

@@ -7,7 +7,6 @@ import dev.parley.http.api.config.ConfigResource;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.rollout.RolloutBody;
-import dev.parley.http.api.rollout.RolloutJson;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
@@ -273,7 +272,7 @@ public final class ConfigProtectionResource implements Resource {
                     json.name("min_duration").text(Durations.format(policy.firstStageMin()));
                 }
                 if (!policy.defaultStages().isEmpty()) {
-                    RolloutJson.stages(json, policy.defaultStages(), List.of());
+                    ConfigJson.stages(json, "stages", policy.defaultStages(), List.of());
                 }
             }
         }

@@ -4,6 +4,7 @@ import dev.parley.coordination.config.ConfigProposer;
 import dev.parley.coordination.config.HealthQueries;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.caller.WriteHeaders;
+import dev.parley.http.api.config.ChangeObstacles;
 import dev.parley.http.api.config.ConfigChanges;
 import dev.parley.http.api.config.ConfigPhrases;
 import dev.parley.http.api.config.ConfigResource;
@@ -31,6 +32,7 @@ import dev.parley.store.command.ReviewCommand;
 import dev.parley.store.command.ReviewedChange;
 import dev.parley.store.command.SchemaEdit;
 import dev.parley.store.command.Submission;
+import dev.parley.store.config.ProtectionCheck;
 import dev.parley.store.config.ReviewCheck;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
@@ -82,8 +84,8 @@ public final class ConfigReviewResource implements Resource {
         ReviewSubmissions submissions = submissions(request, params.timeout());
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         ReviewBody body = JsonObject.read(request, content, fields -> ReviewBody.read(request, params, fields));
-        String subject =
-                subject(body.entries().map(ConfigProposer.Request::paths).orElse(List.of()), body.schemas());
+        List<Key> paths = body.entries().map(ConfigProposer.Request::paths).orElse(List.of());
+        String subject = subject(paths, body.schemas());
         request.trail().describe("request a review for " + subject);
         request.trail().quote(body.comment());
         Submission submission = submissions.opening(body, content);
@@ -92,6 +94,13 @@ public final class ConfigReviewResource implements Resource {
             request.trail().describe("request review " + id + " for " + subject);
         }
         Command asked = body.entries().map(ConfigProposer.Request::command).orElse(submission.command());
+        if (result instanceof Result.Decided decided && decided.outcome() instanceof Outcome.NeedsRollout) {
+            try (OpenRead read = readNewest(request, params.timeout())) {
+                throw ChangeObstacles.withStages(
+                        Outcomes.refusal(decided, ConfigChanges.asked(request.caller(), asked)),
+                        ProtectionCheck.ofPaths(read.view(), read.revision(), paths));
+            }
+        }
         return answer(request, 201, result, asked, params.timeout());
     }
 

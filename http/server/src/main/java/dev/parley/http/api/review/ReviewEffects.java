@@ -1,18 +1,26 @@
 package dev.parley.http.api.review;
 
+import com.google.common.base.Suppliers;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dev.parley.http.api.config.EffectDigest;
+import dev.parley.http.api.config.ProposedLayers;
+import dev.parley.http.api.instance.FleetDirectory;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.route.ApiRequest;
+import dev.parley.http.fleet.LiveInstances;
 import dev.parley.http.message.Problem;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ReviewedChange;
 import dev.parley.store.config.ReviewCheck;
+import dev.parley.store.rollout.Target;
+import dev.parley.store.view.ApplicationSchemas;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Finds out whether reviews still have the effect with which they were opened. A digest is computed again only after a change that can
@@ -26,6 +34,10 @@ public final class ReviewEffects {
     private static final Duration COMPUTING_PER_REVIEW_MAX = Duration.ofSeconds(5);
     private static final int CACHED_APPLICATIONS_MAX = 40_000;
 
+    /** The result of {@link EffectDigest#differsSince} for some targets at one revision. */
+    private record Comparison(List<Target> targets, long revision, boolean differs) {}
+
+    private final FleetDirectory directory;
     private final LongSupplier nanos;
 
     private final Cache<Long, EffectDigest> latest = CacheBuilder.newBuilder()
@@ -36,8 +48,17 @@ public final class ReviewEffects {
             .expireAfterAccess(Duration.ofDays(1))
             .build();
 
+    private final Cache<Long, Comparison> comparisons = CacheBuilder.newBuilder()
+            .concurrencyLevel(1)
+            .maximumWeight(CACHED_APPLICATIONS_MAX)
+            .<Long, Comparison>weigher(
+                    (id, comparison) -> 4 + comparison.targets().size())
+            .expireAfterAccess(Duration.ofDays(1))
+            .build();
+
     /** @param nanos a monotonic clock */
-    public ReviewEffects(LongSupplier nanos) {
+    public ReviewEffects(FleetDirectory directory, LongSupplier nanos) {
+        this.directory = directory;
         this.nanos = nanos;
     }
 
@@ -53,7 +74,37 @@ public final class ReviewEffects {
      * @throws Problem if the request's time or memory is used up
      */
     boolean hasChanged(ApiRequest request, OpenRead read, ReviewCheck check, long deadline) {
-        return check.change().effect().isPresent() && differs(check, current(request, read, check, deadline));
+        return hasChanged(request, read, check, () -> directory.recentReaders(read.view()), deadline);
+    }
+
+    private boolean hasChanged(
+            ApiRequest request, OpenRead read, ReviewCheck check, Supplier<LiveInstances> readers, long deadline) {
+        return check.change().effect().isPresent()
+                && (differs(check, current(request, read, check, deadline))
+                        || differsForOtherTargets(request, read, check, readers, deadline));
+    }
+
+    /** Checks the targets that the stored digest does not cover, such as instances that combine two profiles. */
+    private boolean differsForOtherTargets(
+            ApiRequest request, OpenRead read, ReviewCheck check, Supplier<LiveInstances> readers, long deadline) {
+        long opened = check.change().effect().orElseThrow().revision();
+        if (!check.isEffectOvertaken(opened)) {
+            return false;
+        }
+        List<Target> targets = ProposedLayers.targetsOf(read, check.change().changes()).others(readers.get()).stream()
+                .filter(target -> ApplicationSchemas.hasChanged(read.view(), target.application(), opened))
+                .toList();
+        Comparison known = comparisons.getIfPresent(check.review().id());
+        if (known != null
+                && known.targets().equals(targets)
+                && known.revision() <= read.revision()
+                && !check.isEffectOvertaken(known.revision())) {
+            return known.differs();
+        }
+        boolean differs =
+                EffectDigest.differsSince(opened, targets, request, read, check.change(), () -> isPast(deadline));
+        comparisons.put(check.review().id(), new Comparison(targets, read.revision(), differs));
+        return differs;
     }
 
     private EffectDigest current(ApiRequest request, OpenRead read, ReviewCheck check, long deadline) {
@@ -88,19 +139,21 @@ public final class ReviewEffects {
      */
     public Function<ReviewCheck, Optional<Outcome.ReviewOutdated>> outdatedIn(ApiRequest request, OpenRead read) {
         long end = nanos.getAsLong() + COMPUTING_PER_READ_MAX.toNanos();
+        Supplier<LiveInstances> readers = Suppliers.memoize(() -> directory.recentReaders(read.view()));
         return check -> {
             if (!check.review().awaitsDecision(read.view())) {
                 return Optional.empty();
             }
             return check.outdated()
-                    .or(() -> seemsChanged(request, read, check, end)
+                    .or(() -> seemsChanged(request, read, check, readers, end)
                             ? Optional.of(
                                     new Outcome.ReviewOutdated(check.review().id(), false))
                             : Optional.empty());
         };
     }
 
-    private boolean seemsChanged(ApiRequest request, OpenRead read, ReviewCheck check, long end) {
+    private boolean seemsChanged(
+            ApiRequest request, OpenRead read, ReviewCheck check, Supplier<LiveInstances> readers, long end) {
         if (check.change()
                 .effect()
                 .filter(stored -> check.isEffectOvertaken(stored.revision()))
@@ -110,13 +163,15 @@ public final class ReviewEffects {
         try {
             return isPast(end)
                     ? wasChanged(read, check)
-                    : hasChanged(request, read, check, nanos.getAsLong() + COMPUTING_PER_REVIEW_MAX.toNanos());
+                    : hasChanged(request, read, check, readers, nanos.getAsLong() + COMPUTING_PER_REVIEW_MAX.toNanos());
         } catch (Problem outOfTimeOrMemory) {
             return wasChanged(read, check);
         }
     }
 
     private boolean wasChanged(OpenRead read, ReviewCheck check) {
-        return cached(read, check).filter(digest -> differs(check, digest)).isPresent();
+        Comparison known = comparisons.getIfPresent(check.review().id());
+        return (known != null && known.differs())
+                || cached(read, check).filter(digest -> differs(check, digest)).isPresent();
     }
 }

@@ -16,7 +16,6 @@ import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.MapView;
 import dev.parley.store.rollout.QueryResult;
 import dev.parley.store.rollout.RolloutPlan;
-import dev.parley.store.rollout.RolloutPlan.Stage;
 import dev.parley.store.rollout.RolloutPlan.Threshold;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.ClusterClock;
@@ -103,36 +102,10 @@ public final class RolloutJson {
 
     /** Writes the stages and the thresholds into an object that has begun. */
     public static void plan(JsonWriter json, RolloutPlan plan, List<Rollout.Begun> begun) {
-        stages(json, plan.stages(), begun);
+        ConfigJson.stages(json, "stages", plan.stages(), begun);
         json.name("stop_when").object();
         threshold(json.name("rejected"), plan.rejected());
         threshold(json.name("silent"), plan.silent());
-        json.end();
-    }
-
-    public static void stages(JsonWriter json, List<Stage> stages, List<Rollout.Begun> begun) {
-        json.name("stages").array();
-        for (int i = 0; i < stages.size(); i++) {
-            stage(json, stages.get(i), begun, i);
-        }
-        json.endArray();
-    }
-
-    private static void stage(JsonWriter json, Stage stage, List<Rollout.Begun> begun, int index) {
-        if (stage.audience().instances() > 0) {
-            json.object().name("instances").number(stage.audience().instances());
-        } else {
-            json.object().name("percent").number(stage.audience().percent());
-        }
-        List<String> labels = stage.audience().labels();
-        if (!labels.isEmpty()) {
-            json.name("labels").text(String.join(",", labels));
-        }
-        json.name("for").text(Durations.format(stage.length()));
-        if (index < begun.size()) {
-            json.name("revision").number(begun.get(index).revision());
-            json.name("at").text(Times.format(begun.get(index).atMillis()));
-        }
         json.end();
     }
 

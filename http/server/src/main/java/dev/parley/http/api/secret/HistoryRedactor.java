@@ -16,6 +16,7 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.LayerPath;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.ReadThrough;
 import dev.parley.store.data.Version;
@@ -77,7 +78,7 @@ public final class HistoryRedactor {
 
     /** @param revision at which the value was written or staged */
     public Bytes redact(StateView state, Key path, long revision, Bytes json) {
-        String layer = SealedText.layerOf(path.toString()).orElse("");
+        String layer = LayerPath.split(path).map(LayerPath::layer).orElse("");
         if (layer.isEmpty() || caller.may(toOpen(layer)) || isCurrent(state, path, revision, json)) {
             return json;
         }

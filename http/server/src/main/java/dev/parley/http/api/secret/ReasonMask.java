@@ -14,6 +14,7 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.LayerPath;
 import dev.parley.store.rollout.PathTrail;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.ConfigEntry;
@@ -72,7 +73,8 @@ public record ReasonMask(SealingKeys keys) {
     }
 
     private void hideSecrets(MaskedText text, Caller caller, Key path, Bytes json) {
-        SealedText.layerOf(path.toString())
+        LayerPath.split(path)
+                .map(LayerPath::layer)
                 .filter(layer -> SealedText.needsOpening(json) && caller.may(HistoryRedactor.toOpen(layer)))
                 .ifPresent(layer -> keys.secretsIn(layer, json).forEach(secret -> {
                     text.hide(secret.strip());

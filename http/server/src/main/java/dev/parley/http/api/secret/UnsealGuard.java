@@ -10,6 +10,7 @@ import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.appconfig.EntryLeaf;
+import dev.parley.http.appconfig.RelatedEntries;
 import dev.parley.http.message.JsonReader;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
@@ -21,6 +22,7 @@ import dev.parley.store.command.Outcome;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.LayerPath;
 import dev.parley.store.view.Rollouts;
 import java.time.Duration;
 import java.util.HashMap;
@@ -29,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -89,7 +92,9 @@ public final class UnsealGuard {
         writesByLayer(changes).forEach((layer, writes) -> {
             Map<String, Bytes> stable = new HashMap<>();
             Map<String, Bytes> staged = new HashMap<>();
-            StoredSecret.forEach(read.view(), KeyRange.prefix(Bytes.utf8(layer)), secret -> {
+            var related = new RelatedEntries(writes.keySet());
+            Predicate<Key> isRelated = path -> related.includes(path.toString().substring(layer.length()));
+            StoredSecret.forEach(read.view(), KeyRange.prefix(Bytes.utf8(layer)), isRelated, secret -> {
                 if (secret.revision() > since) {
                     (secret.isStaged() ? staged : stable)
                             .put(secret.path().toString().substring(layer.length()), secret.json());
@@ -137,10 +142,9 @@ public final class UnsealGuard {
     private static Map<String, Map<String, Bytes>> writesByLayer(List<ConfigChange> changes) {
         Map<String, Map<String, Bytes>> writesByLayer = new TreeMap<>();
         for (ConfigChange change : changes) {
-            String path = change.path().toString();
-            SealedText.layerOf(path).ifPresent(layer -> change.json().ifPresent(json -> writesByLayer
-                    .computeIfAbsent(layer, absent -> new TreeMap<>())
-                    .put(path.substring(layer.length()), json)));
+            LayerPath.split(change.path()).ifPresent(path -> change.json().ifPresent(json -> writesByLayer
+                    .computeIfAbsent(path.layer(), absent -> new TreeMap<>())
+                    .put(path.entry(), json)));
         }
         return writesByLayer;
     }

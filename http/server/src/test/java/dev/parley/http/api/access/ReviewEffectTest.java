@@ -111,6 +111,37 @@ final class ReviewEffectTest {
         assertEquals(expected.equals("open") ? 200 : 409, approval.status(), approval::body);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            orders/prod/pool 2             | false | open
+            orders/staging/db/host 'x'     | false | open
+            orders/prod/db/host 'other-db' | false | outdated
+            orders/prod/pool 2             | true  | open
+            orders/prod/db/host 'other-db' | true  | outdated
+            """)
+    void aReviewCoversInstancesThatCombineProfiles(String written, boolean compacts, String expected) {
+        write("orders/eu/db/host 'localhost'");
+        String review = open(dora, "'changes':[{'path':'orders/eu/db/host','delete':true}]");
+        write("orders/eu/currency 'EUR'");
+        ok(root, "GET /v1/config-apps/orders?profiles=prod,eu&client=web-1");
+        assertEquals("open", state(review), "a new instance does not outdate the review");
+        JsonNode affected = ok(
+                        lea, "POST /v1/config-plans?values=true {'review':'" + review.replaceFirst(".*/", "") + "'}")
+                .at("/effect/affected/0");
+        assertEquals("prod,eu", affected.path("profile").asText());
+        assertEquals("prod-db", affected.at("/values/0/to").asText());
+
+        write(written);
+        if (compacts) {
+            ok(root, "POST /v1/compact {'revision':" + server.server().revision() + "}");
+        }
+
+        assertEquals(expected, state(review));
+        assertEquals(
+                expected.equals("open") ? 200 : 409,
+                send(lea, "POST " + review + ":approve").status());
+    }
+
     /** The model compares the effects of dry runs, which share no cache with reviews. */
     @Test
     void aReviewIsOpenExactlyWhileADryRunShowsTheSameEffect() {

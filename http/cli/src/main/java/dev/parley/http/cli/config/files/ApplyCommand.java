@@ -68,7 +68,7 @@ public final class ApplyCommand extends FilesCommand {
             confirmation.require(terminal, () -> text(plan) + "\nMake these changes?");
         }
         ObjectNode result = (ObjectNode)
-                change.send(this, change.url(), url -> send(url, body, plan)).json();
+                change.send(change.url(), url -> send(url, body, plan)).json();
         print(withPlan(result, plan), change.result(result));
         change.noteNextStep(this, result);
     }

@@ -3,10 +3,10 @@ package dev.parley.http.cli.config.files;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.cli.config.files.format.Diagnostics;
 import dev.parley.http.cli.config.files.format.FileFormat;
 import dev.parley.http.node.config.ConfigException;
+import dev.parley.store.data.LayerPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -152,7 +152,9 @@ record ExportManifest(
     static Map<String, Map<String, JsonNode>> byPrefix(Map<String, JsonNode> entries) {
         Map<String, Map<String, JsonNode>> groups = new TreeMap<>();
         entries.forEach((path, value) -> {
-            String prefix = SealedText.layerOf(path).orElseGet(() -> path.substring(0, path.indexOf('/') + 1));
+            String prefix = LayerPath.split(path)
+                    .map(LayerPath::layer)
+                    .orElseGet(() -> path.substring(0, path.indexOf('/') + 1));
             groups.computeIfAbsent(prefix, absent -> new TreeMap<>()).put(path.substring(prefix.length()), value);
         });
         return groups;

@@ -103,7 +103,7 @@ public final class FileLayers {
     }
 
     private static Assigned assign(ConfigFile file, List<String> profiles) {
-        String layer = file.scope().layerOf(file.name(), file.stem(), profiles);
+        String layer = file.scope().destinationOf(file.name(), file.stem(), profiles);
         return new Assigned(file, LayerNames.applicationOf(layer), LayerNames.profileOf(layer));
     }
 

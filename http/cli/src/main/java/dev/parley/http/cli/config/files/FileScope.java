@@ -77,7 +77,7 @@ public record FileScope(Optional<String> application, Optional<String> profile) 
     }
 
     /** @throws ConfigException when the name gives no layer, or contradicts the folder */
-    String layerOf(String file, String stem, List<String> profiles) {
+    String destinationOf(String file, String stem, List<String> profiles) {
         if (!accepts(stem, profiles)) {
             throw new ConfigException(file + ": the file name does not say which layer of " + application.orElseThrow()
                     + " it fills; add its profile to --profiles, or name a prefix with --to");

@@ -36,7 +36,7 @@ record FileSet(List<FileLayer> layers, Map<String, Schema> schemas, List<String>
         Map<String, Schema> schemas = new TreeMap<>();
         for (ConfigFile file : files) {
             FileScope.schemaStem(file.stem(), file.format())
-                    .map(stem -> file.scope().layerOf(file.name(), stem, documents.profiles()))
+                    .map(stem -> file.scope().destinationOf(file.name(), stem, documents.profiles()))
                     .ifPresentOrElse(layer -> addSchema(file, layer, schemas, warnings), () -> settings.add(file));
         }
         List<FileLayer> layers = FileLayers.read(settings, documents, warnings);

@@ -199,9 +199,7 @@ abstract class FilesCommand extends AskingCommand {
             release.putObject("stop_when").put("silent", ChangeOptions.SILENT_DEFAULT);
         }
         effect = PlanEffect.ofDryRun(
-                this,
-                stages.isEmpty() ? "/v1/config-releases" : "/v1/config-rollouts",
-                url -> send(url, release, plan));
+                stages.isEmpty() ? "/v1/config-releases" : "/v1/config-rollouts", url -> send(url, release, plan));
         if (stages.isEmpty() && !effect.needsRollout()) {
             effect = effect.withoutTargets();
         }

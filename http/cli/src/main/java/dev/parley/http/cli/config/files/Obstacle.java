@@ -3,7 +3,6 @@ package dev.parley.http.cli.config.files;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
 import dev.parley.http.cli.shared.client.EmergencyOption;
 import dev.parley.http.cli.shared.client.SuggestedStages;
@@ -22,11 +21,13 @@ import java.util.stream.Collectors;
 public record Obstacle(String type, String path, SuggestedStages stages) {
     private static final String NEEDS_ROLLOUT = "needs-rollout";
 
-    static Obstacle read(AskingCommand command, JsonNode json) {
-        String type = json.path("type").asText();
-        String path = json.path("path").asText();
-        return new Obstacle(
-                type, path, type.equals(NEEDS_ROLLOUT) ? SuggestedStages.read(command, path) : SuggestedStages.USUAL);
+    static List<Obstacle> allOf(JsonNode plan) {
+        SuggestedStages stages = SuggestedStages.of(plan);
+        return plan.path("obstacles")
+                .valueStream()
+                .map(json -> new Obstacle(
+                        json.path("type").asText(), json.path("path").asText(), stages))
+                .toList();
     }
 
     boolean isMissingRollout() {

@@ -11,6 +11,7 @@ import dev.parley.http.appconfig.PropertyNames;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.store.data.LayerPath;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -85,7 +86,9 @@ public final class OpenedSecrets {
             }
             ObjectNode request = JsonNodeFactory.instance
                     .objectNode()
-                    .put("layer", SealedText.layerOf(location).orElse(""))
+                    .put(
+                            "layer",
+                            LayerPath.split(location).map(LayerPath::layer).orElse(""))
                     .put("value", scalar.asText());
             return command.post("/v1/config-seals", request).json().path("sealed");
         }));

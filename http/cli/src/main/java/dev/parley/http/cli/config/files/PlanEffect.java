@@ -8,7 +8,6 @@ import dev.parley.http.appconfig.ConfigVariables;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.LineForms;
 import dev.parley.http.cli.config.files.format.FileFormat;
-import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.client.Targets;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
@@ -36,7 +35,7 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
     public static final PlanEffect UNKNOWN =
             new PlanEffect(MissingNode.getInstance(), List.of(), Targets.NONE, MissingNode.getInstance());
 
-    private static final Set<String> LOSSES = Set.of("empties-layer", "deletes-secret");
+    private static final Set<String> LOSSES = Set.of("empties-layer", "deletes-secret", "loses-access");
     private static final int NAMES_SHOWN_MAX = 5;
     private static final int VALUES_SHOWN_MAX = 50;
 
@@ -44,35 +43,28 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
      * @param path of the request for releases, or for roll-outs, whose dry run replaces the plan on an older node
      * @param send posts the change to the URL that it is given
      */
-    public static PlanEffect ofDryRun(AskingCommand command, String path, Function<String, NodeAnswer> send) {
+    public static PlanEffect ofDryRun(String path, Function<String, NodeAnswer> send) {
         try {
-            return of(command, send.apply("/v1/config-plans").json());
+            return of(send.apply("/v1/config-plans").json());
         } catch (CommandFailure failure) {
             if (!isUnsupported(failure)) {
                 throw failure;
             }
         }
         try {
-            return of(command, send.apply(path + "?dry_run=true&effect=true").json());
+            return of(send.apply(path + "?dry_run=true&effect=true").json());
         } catch (CommandFailure failure) {
             if (failure.status() != 400
                     || !failure.problem().path("field").asText().equals("effect")) {
                 throw failure;
             }
-            return of(command, send.apply(path + "?dry_run=true").json());
+            return of(send.apply(path + "?dry_run=true").json());
         }
     }
 
     /** @param plan a node's plan or dry run */
-    public static PlanEffect of(AskingCommand command, JsonNode plan) {
-        return new PlanEffect(
-                plan.path("effect"),
-                plan.path("obstacles")
-                        .valueStream()
-                        .map(obstacle -> Obstacle.read(command, obstacle))
-                        .toList(),
-                Targets.of(plan),
-                plan.path("warnings"));
+    public static PlanEffect of(JsonNode plan) {
+        return new PlanEffect(plan.path("effect"), Obstacle.allOf(plan), Targets.of(plan), plan.path("warnings"));
     }
 
     /** Whether the request for a plan failed because the node runs an older version. */
@@ -80,7 +72,7 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
         return failure.type().equals("no-such-route");
     }
 
-    /** Whether the change empties a layer or deletes a secret, which a user at a terminal must confirm. */
+    /** Whether the change empties a layer, deletes a secret or locks users out, which a user at a terminal must confirm. */
     public boolean isDestructive() {
         return planWarnings
                 .valueStream()
@@ -204,6 +196,10 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
         Set<String> problems = new HashSet<>();
         Set<String> warnings = new LinkedHashSet<>();
         planWarnings.forEach(warning -> warnings.add(warning.path("message").asText()));
+        if (json.path("instances_unknown").asBoolean()) {
+            warnings.add(
+                    "a node did not list its instances, so the effect may lack combinations of profiles that they read");
+        }
         for (JsonNode affected : json.path("affected")) {
             for (JsonNode problem : affected.path("problems")) {
                 if (problems.add(problem.asText())) {

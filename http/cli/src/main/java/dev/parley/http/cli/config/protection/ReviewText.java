@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.cli.config.files.ChangedValue;
 import dev.parley.http.cli.config.files.JsonValues;
+import dev.parley.http.cli.shared.client.RolloutStates;
 import dev.parley.http.cli.shared.client.Stages;
 import dev.parley.http.cli.shared.client.Targets;
 import dev.parley.http.cli.shared.output.Fields;
@@ -82,8 +83,7 @@ public final class ReviewText {
     }
 
     private static boolean isReverted(JsonNode review) {
-        return List.of("stopped", "aborted")
-                .contains(review.path("rollout_state").asText());
+        return RolloutStates.isReverted(review.path("rollout_state"));
     }
 
     private static String rolloutOutcome(JsonNode review) {

@@ -11,6 +11,7 @@ import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
+import java.net.URL;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +24,7 @@ public record ChangePlan(JsonNode json, PlanEffect effect) {
 
     /** @throws CommandFailure if the node refuses the change, or is too old to plan it */
     public static ChangePlan request(AskingCommand command, ObjectNode intent) {
-        return required(requestIfSupported(command, url -> command.post(url, intent)));
+        return required(requestIfSupported(url -> command.post(url, intent)));
     }
 
     /**
@@ -31,10 +32,10 @@ public record ChangePlan(JsonNode json, PlanEffect effect) {
      *
      * @param send posts the intent to the URL that it is given
      */
-    public static Optional<ChangePlan> requestIfSupported(AskingCommand command, Function<String, NodeAnswer> send) {
+    public static Optional<ChangePlan> requestIfSupported(Function<String, NodeAnswer> send) {
         try {
             JsonNode json = send.apply(URL + "?values=true").json();
-            return Optional.of(new ChangePlan(json, PlanEffect.of(command, json)));
+            return Optional.of(new ChangePlan(json, PlanEffect.of(json)));
         } catch (CommandFailure failure) {
             if (PlanEffect.isUnsupported(failure)) {
                 return Optional.empty();

@@ -5,6 +5,7 @@ import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.config.protection.ReviewText;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.RolloutStates;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.request.ReadableListing;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
@@ -176,7 +177,7 @@ public final class ConfigHistoryCommand extends AskingCommand {
             return ""; // an older node does not report the old values
         }
         String stable = step.has("previous") ? step.path("previous").toString() : "unset";
-        if (List.of("stopped", "aborted").contains(step.path("state").asText())) {
+        if (RolloutStates.isReverted(step.path("state"))) {
             return "  (" + (step.has("reverted") ? step.path("reverted") : "deletion") + " reverted to " + stable + ")";
         }
         return "  (" + (step.has("value") ? step.path("value") : "deleted")

@@ -53,7 +53,7 @@ public abstract class PlannedCommand extends AskingCommand {
 
     final Optional<ChangePlan> planIfSupported(String kind, ObjectNode intent) {
         ObjectNode body = change.withOwnStages(Endpoint.JSON.createObjectNode().set(kind, intent));
-        return ChangePlan.requestIfSupported(this, url -> send(url, body)).map(plan -> {
+        return ChangePlan.requestIfSupported(url -> send(url, body)).map(plan -> {
             boolean isRolledOut = change.isStaged() || (plan.effect().needsRollout() && !change.isEmergency());
             return isRolledOut ? plan : plan.withoutTargets();
         });
@@ -107,8 +107,8 @@ public abstract class PlannedCommand extends AskingCommand {
             return;
         }
         ObjectNode body = change.body(release, comment.isEmpty() ? plan.defaultComment() : comment);
-        ObjectNode result = (ObjectNode)
-                change.send(this, change.url(), url -> send(url, body)).json();
+        ObjectNode result =
+                (ObjectNode) change.send(change.url(), url -> send(url, body)).json();
         print(withWarnings(result), change.result(result));
         note(change.outcome(result));
         change.noteRollout(this, result);

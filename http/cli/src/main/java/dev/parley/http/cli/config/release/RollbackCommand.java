@@ -158,10 +158,7 @@ public final class RollbackCommand extends RevertingCommand {
                 : comment;
         change.body(body, reason);
         printResult(
-                (ObjectNode)
-                        change.send(this, ROLLBACKS, url -> send(url, body)).json(),
-                rollback.path("revision"),
-                plan);
+                (ObjectNode) change.send(ROLLBACKS, url -> send(url, body)).json(), rollback.path("revision"), plan);
     }
 
     /** Whoever has confirmed a plan gets exactly that plan, or a refusal. */
@@ -175,7 +172,7 @@ public final class RollbackCommand extends RevertingCommand {
 
     /** What is left to do comes last, where a person in a hurry looks. */
     private void printResult(ObjectNode result, JsonNode revision, Optional<ChangePlan> plan) {
-        PlanEffect.of(this, result).warnings().forEach(this::warn);
+        PlanEffect.of(result).warnings().forEach(this::warn);
         List<RolloutInRange> rollouts = RolloutInRange.allOf(result);
         rollouts.stream().filter(RolloutInRange::isAborted).forEach(rollout -> note("aborted " + rollout.title()));
         if (result.has("proposal")) {

@@ -3,6 +3,7 @@ package dev.parley.http.cli.config.release;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.config.files.PlanReport;
 import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.RolloutStates;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import java.util.List;
 import java.util.Optional;
@@ -56,15 +57,14 @@ public final class UndoCommand extends RevertingCommand {
             return Optional.empty();
         }
         JsonNode rollout = problem.path("rollout");
+        if (RolloutStates.isFinished(rollout.path("state"))) {
+            return Optional.of("To revert its release, run: parley config undo " + rollout.path("revision")
+                    + (prefix.isEmpty() ? "" : " --prefix " + prefix));
+        }
         return Optional.of(
-                switch (rollout.path("state").asText()) {
-                    case "finished" ->
-                        "To revert its release, run: parley config undo " + rollout.path("revision")
-                                + (prefix.isEmpty() ? "" : " --prefix " + prefix);
-                    case "running", "paused" ->
-                        "To revert it, run: parley config rollout abort "
-                                + rollout.path("id").asText();
-                    default -> "To list the releases, run: parley config history";
-                });
+                RolloutStates.isUnderWay(rollout.path("state"))
+                        ? "To revert it, run: parley config rollout abort "
+                                + rollout.path("id").asText()
+                        : "To list the releases, run: parley config history");
     }
 }

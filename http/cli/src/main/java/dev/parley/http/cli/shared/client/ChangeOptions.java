@@ -7,9 +7,9 @@ import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -125,7 +125,7 @@ public final class ChangeOptions {
      *
      * @param request sends the change to the URL that it is given
      */
-    public NodeAnswer send(AskingCommand command, String url, Function<String, NodeAnswer> request) {
+    public NodeAnswer send(String url, Function<String, NodeAnswer> request) {
         try {
             return request.apply(emergency.addTo(url));
         } catch (CommandFailure failure) {
@@ -134,28 +134,26 @@ public final class ChangeOptions {
                         ExitCode.USAGE,
                         "a roll-out requires at least one stage, such as --stage 1:10m, unless a protection has default stages");
             }
-            CommandFailure advised = withAdvice(command, failure);
+            CommandFailure advised = withAdvice(failure);
             throw isReview ? advised : EmergencyOption.explained(advised);
         }
     }
 
     /** Advises on all obstacles at once, so that the next attempt can succeed. */
-    private CommandFailure withAdvice(AskingCommand command, CommandFailure failure) {
+    private CommandFailure withAdvice(CommandFailure failure) {
         // An older node reports only the first obstacle, as the problem itself.
-        Map<String, String> paths = new HashMap<>(
-                Map.of(failure.type(), failure.problem().path("path").asText()));
-        failure.problem()
-                .path("obstacles")
-                .forEach(obstacle -> paths.put(
-                        obstacle.path("type").asText(), obstacle.path("path").asText()));
-        boolean lacksReview = !isReview && paths.containsKey("needs-review");
-        String stagedPath = paths.get("needs-rollout");
+        Set<String> obstacles =
+                new HashSet<>(failure.problem().path("obstacles").findValuesAsText("type"));
+        obstacles.add(failure.type());
+        boolean lacksReview = !isReview && obstacles.contains("needs-review");
+        boolean lacksRollout = obstacles.contains("needs-rollout");
+        SuggestedStages stages = SuggestedStages.of(failure.problem());
         List<String> advice = new ArrayList<>();
-        if (!isReview && paths.containsKey("frozen")) {
+        if (!isReview && obstacles.contains("frozen")) {
             advice.add("The change must wait for the end of the freeze; parley config freezes shows why.");
         }
-        if (stagedPath != null && !isStaged()) {
-            SuggestedStages stages = SuggestedStages.read(command, stagedPath);
+        if (lacksRollout && !isStaged()) {
+
             advice.add(
                     lacksReview
                             ? "To ask for approval of a roll-out, repeat the command with --review"
@@ -165,8 +163,9 @@ public final class ChangeOptions {
             if (lacksReview) {
                 advice.add("To ask for approval, repeat the command with --review.");
             }
-            if (stagedPath != null) {
-                advice.add("Adjust --stage, --rejected or --silent; parley config protections shows the rules.");
+            if (lacksRollout) {
+                advice.add("Adjust --stage, --rejected or --silent, as in " + stages.options()
+                        + " --rejected 1 --silent " + SILENT_DEFAULT + "; parley config protections shows the rules.");
             }
         }
         return advice.isEmpty() ? failure : failure.withAdvice(String.join("\n  ", advice));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.fixture.ProtectedNode;
+import dev.parley.http.cli.shared.terminal.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -151,5 +152,22 @@ final class PlanRequestTest {
         }
         assertTrue(statuses.containsAll(List.of(200, 400, 409)), statuses::toString);
         assertEquals(revision, node.server().revision());
+    }
+
+    @Test
+    void theSuggestedStagesSatisfyAllProtections() throws IOException {
+        admin("config set shop/live/a 0");
+        node.addLimitedUser("writer", "write config *");
+        admin("config protect --prefix shop/ --approvals 0 --staged --min-duration 30m");
+        node.run("writer", "config set shop/live/a 1").assertFails(ExitCode.FAILED, "--stage 1:30m");
+        node.run("dev", "config set shop/live/a 1 --review").assertFails(ExitCode.FAILED, "--stage 1:30m");
+
+        admin("config protect --profile live --approvals 0 --staged --stage 2:5m --stage 50%:1m");
+        String stages = "--stage 2:30m --stage 50%:1m";
+        admin("config set shop/test/a 1 --emergency test");
+        node.run("dev", "config promote shop --from test --to live --all").assertFails(ExitCode.FAILED, stages);
+        node.run("dev", "config set shop/live/a 1").assertFails(ExitCode.FAILED, stages);
+        node.output("dev", "config set shop/live/a 1 " + stages);
+        node.run("dev", "config set shop/live/b 1 --review").assertFails(ExitCode.OK, "2:30m 50%:1m");
     }
 }

@@ -1,0 +1,39 @@
+package dev.parley.store.data;
+
+import java.util.Optional;
+
+/**
+ * A configuration path of the form {@code <application>/<profile>/<entry>}. The state machine depends on how paths are split, so changing
+ * that requires a new format level.
+ *
+ * @param entry the path within the layer, which may contain further slashes
+ */
+public record LayerPath(String application, String profile, String entry) {
+    /** Empty unless the path lies in a layer that an application can read. */
+    public static Optional<LayerPath> of(String path) {
+        return split(path).filter(parts -> Bounds.isName(parts.application) && ProfilePaths.isProfile(parts.profile));
+    }
+
+    public static Optional<LayerPath> of(Key path) {
+        return of(path.toString());
+    }
+
+    /** As {@link #of}, but accepts any two leading segments. The rules for secrets also cover paths whose names no application can have. */
+    public static Optional<LayerPath> split(String path) {
+        int first = path.indexOf('/');
+        int second = path.indexOf('/', first + 1);
+        return second < 0
+                ? Optional.empty()
+                : Optional.of(new LayerPath(
+                        path.substring(0, first), path.substring(first + 1, second), path.substring(second + 1)));
+    }
+
+    public static Optional<LayerPath> split(Key path) {
+        return split(path.toString());
+    }
+
+    /** The prefix of the layer, including its final slash. */
+    public String layer() {
+        return application + "/" + profile + "/";
+    }
+}
