@@ -564,9 +564,11 @@ schemas:
     revision: The revision to revert to
     abort_rollouts: In /v1/config-rollbacks, first abort the roll-outs that lie wholly within the path or prefix
   PlanRequest:
-    changes: Plan exactly these entries. A request names one kind of change, which is this one or one of the next eight.
+    changes: Plan exactly these entries. A request names one kind of change, which is this one or one of the next ten.
     set: Plan a new value for one entry and for the other spellings of its name
     edit: Plan changes of several entries and of the other spellings of their names
+    assign: Plan new values for names as services see them, wherever their layers store them
+    apply: Plan to make layers match parsed files
     promote: Plan to copy values from one profile to another
     undo: Plan to revert one release
     rollback: Plan to revert a path or prefix; only path, prefix and revision are allowed
@@ -579,6 +581,38 @@ schemas:
     untried: The targets that would get the value without a canary
   EntriesToEdit:
     changes: The entries to store or delete. A deletion does not affect other spellings.
+  ValuesToAssign:
+    values: The values to set or delete
+  ValueToAssign:
+    layer: The prefix of the layer, such as orders/prod/
+    name: The name of the value, such as db.pool
+    value: The new JSON value, which the other spellings of the name get too
+    delete: True to delete the name, but not its other spellings
+    path: The path within the layer to use if the name is new there
+  FilesToApply:
+    layers: Up to 10,000 prefixes with their files
+    compare_only: True to get only the revision and the member layers, without a release or any checks of it
+  LayerToApply:
+    prefix: The prefix with its final slash, or empty for the whole configuration
+    files: Up to 100 files, of which no two define the same path
+    prune: True to delete the stored values that the files lack, except secrets; not allowed for the empty prefix
+    objects: The relative paths below which new values become one entry
+    verbatim: True if the values are whole entries, to be stored at exactly their paths
+  ParsedFile:
+    name: What messages call the file
+    syntax: typed (the default), or properties or env for text that takes the type of the stored value
+    values: Scalars, lists and empty objects by their paths relative to the prefix
+  ComparedLayer:
+    prefix: The prefix, to which all other paths are relative
+    values: The values that differ
+    stores: The new values of the entries that change
+    deletes: The entries to delete
+  ComparedValue:
+    type: add, change, delete, or keep for a value that stays although the files lack it
+    path: The path of the value, which continues into its entry if that is an object
+    from: The stored value
+    to: The new value
+    file: The file that has the new value
   EntryToSet:
     path: The path of the entry
     value: The new JSON value
@@ -603,6 +637,7 @@ schemas:
     release: The body of the release, roll-out or review that makes the change; absent if no entry changes, and for a review
     comment: A suggestion for the comment in the history
     entries: The entries that change, or for a promotion, the settings
+    layers: With compare_only, the differences of each layer, in the order of the request
     effect: How the change affects applications
     obstacles: What currently prevents the caller from making the change
     stages: The default stages of the change's protections, unless the request describes a roll-out

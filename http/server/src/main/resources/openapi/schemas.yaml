@@ -251,14 +251,21 @@ schemas:
   SecretSummary: {stored: integer, unopenable: integer, keys: [text], missing_keys: [text]}
   Release: {changes: [ConfigChange], (comment): text, (unchanged): UnchangedSince, (restores): integer}
   Rollback: {(path): text, (prefix): text, revision: integer, (comment): text, (unchanged): UnchangedSince, (abort_rollouts): boolean}
-  PlanRequest: {(changes): [ConfigChange], (unchanged): UnchangedSince, (restores): integer, (set): EntryToSet, (edit): EntriesToEdit, (promote): Promotion, (undo): Undo, (rollback): Rollback, (rename): Rename, (remove): Removal, (review): text, (stages): [Stage], (stop_when): StopWhen, (healthy): text, (untried): [text]}
+  PlanRequest: {(changes): [ConfigChange], (unchanged): UnchangedSince, (restores): integer, (set): EntryToSet, (edit): EntriesToEdit, (assign): ValuesToAssign, (apply): FilesToApply, (promote): Promotion, (undo): Undo, (rollback): Rollback, (rename): Rename, (remove): Removal, (review): text, (stages): [Stage], (stop_when): StopWhen, (healthy): text, (untried): [text]}
   EntriesToEdit: {changes: [ConfigChange]}
+  ValuesToAssign: {values: [ValueToAssign]}
+  ValueToAssign: {layer: text, name: text, (value): json, (delete): boolean, (path): text}
+  FilesToApply: {layers: [LayerToApply], (compare_only): boolean}
+  LayerToApply: {prefix: text, files: [ParsedFile], (prune): boolean, (objects): [text], (verbatim): boolean}
+  ParsedFile: {name: text, (syntax): text, values: {"*": json}}
+  ComparedLayer: {prefix: text, values: [ComparedValue], stores: {"*": json}, deletes: [text]}
+  ComparedValue: {type: text, path: text, (from): json, (to): json, (file): text}
   EntryToSet: {path: text, value: json, (if_revision): integer}
   Promotion: {application: text, from: text, to: text, (names): [text], (all): boolean}
   Undo: {revision: integer, (prefix): text}
   Rename: {application: text, to: text, (keep): boolean}
   Removal: {application: text}
-  ChangePlan: {revision: integer, (release): Release, (comment): text, entries: [PlannedEntry], (effect): ChangeEffect, (obstacles): [ChangeObstacle], (overridden): [ChangeObstacle], (suggested_stages): [Stage], (targets): TargetList, (stages): [Stage], (remaining): [RemainingDifference], (remaining_omitted): integer, rollouts: [RolloutInRange], warnings: [ChangeWarning]}
+  ChangePlan: {revision: integer, (release): Release, (comment): text, entries: [PlannedEntry], (layers): [ComparedLayer], (effect): ChangeEffect, (obstacles): [ChangeObstacle], (overridden): [ChangeObstacle], (suggested_stages): [Stage], (targets): TargetList, (stages): [Stage], (remaining): [RemainingDifference], (remaining_omitted): integer, rollouts: [RolloutInRange], warnings: [ChangeWarning]}
   PlannedEntry: {type: text, path: text, (name): text, (from): json, (to): json, (from_omitted): boolean, (to_omitted): boolean, (inherited_from): text}
   RemainingDifference: {name: text, path: text, reason: text, (source): json, (target): json, (source_omitted): boolean, (target_omitted): boolean}
   RolloutInRange: {id: text, state: text, paths: [text], action: text}

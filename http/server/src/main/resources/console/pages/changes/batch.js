@@ -9,8 +9,7 @@ import { readMerged, valuesIn } from '../services/merged.js';
 import { environmentName } from '../services/parts.js';
 import { confirmChange } from './confirm.js';
 import { draftOf, isOvertaken } from './draft.js';
-import { changesFor } from './edits.js';
-import { exactly } from './plan.js';
+import { assigning } from './plan.js';
 
 /** @returns the edits whose values somebody has changed, each with the present value as `now` */
 async function overtakenOf(app, profiles, edits) {
@@ -37,13 +36,12 @@ export const publishDraft = reportingErrors(async ({ app }) => {
   const { edits } = draft;
   const profiles = [...new Set(edits.map(({ profile }) => profile))];
   // The release is refused if a layer changes after this read. The check for earlier changes comes second, so that none slips in between.
-  const { entries, prefixes, revision } = await readLayers(profiles.flatMap((profile) => layersOf(app, profile)));
+  const { prefixes, revision } = await readLayers(profiles.flatMap((profile) => layersOf(app, profile)));
   const overtaken = await overtakenOf(app, profiles, edits);
   if (overtaken.length && !(await confirmOverwriting(overtaken))) return undefined;
-  const changes = changesFor(entries, edits.map((edit) => ({ ...edit, layer: layerOf(app, edit.profile) })));
   const done = await confirmChange({
     title: `Publish ${count(edits.length, 'change')} to ${profiles.length > 1 ? app : placeText(app, profiles[0])}`, app, prefixes, revision,
-    intent: { edit: exactly(changes) },
+    intent: assigning(edits.map((edit) => ({ ...edit, layer: layerOf(app, edit.profile) }))),
   });
   if (done) draft.remove(edits);
   return done;

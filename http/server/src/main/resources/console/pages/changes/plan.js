@@ -3,10 +3,14 @@ import { fetchRaw } from '../../lib/api.js';
 import { parseJson, toJson } from '../../lib/json.js';
 import { valueIn } from '../config/cells.js';
 
-const NO_CHANGE = '{}';
+/** The intent to make these changes, which other spellings follow: [{ path, after }], where an undefined value deletes the path. */
+export const editing = (changes) => ({ edit: { changes: changes.map(({ path, after }) => (after === undefined ? { path, delete: true } : { path, value: after })) } });
 
-/** The intent to make exactly these changes: [{ path, after }], where an undefined value deletes the path. */
-export const exactly = (changes) => ({ changes: changes.map(({ path, after }) => (after === undefined ? { path, delete: true } : { path, value: after })) });
+/**
+ * The intent to set values by the names that services see. An undefined value deletes the name.
+ * @param {{ layer: string, name: string, value: unknown, path?: string }[]} edits
+ */
+export const assigning = (edits) => ({ assign: { values: edits.map(({ layer, name, value, path }) => ({ layer, name, path, ...(value === undefined ? { delete: true } : { value }) })) } });
 
 /** Publishing asks before it replaces a secret, so the plan skips that check. */
 async function send(intent) {
@@ -16,7 +20,7 @@ async function send(intent) {
     });
     return await answer.text();
   } catch (problem) {
-    if (problem.type === 'no-such-route') problem.message = 'The node that responded runs an older version, which cannot plan changes. Try again when it has been upgraded.';
+    if (['no-such-route', 'unknown-field'].includes(problem.type)) problem.message = 'The node that responded runs an older version, which cannot plan this change. Try again when it has been upgraded.';
     problem.outcome = ''; // a plan changes nothing, even if its response is lost
     throw problem;
   }
@@ -28,7 +32,7 @@ async function send(intent) {
  * @throws Problem
  */
 export async function requestPlan(intent) {
-  const text = (intent.edit ?? intent).changes?.length === 0 ? NO_CHANGE : await send(intent);
+  const text = await send(intent);
   const plan = { entries: [], remaining: [], rollouts: [], obstacles: [], warnings: [], ...JSON.parse(text) };
   const exact = parseJson(text);
   const withValues = (items, exactItems, fields) => items.map((item, index) => ({

@@ -6,7 +6,7 @@ import { diffWithoutSecrets, sealsMore } from '../config/sealed.js';
 import { readEntry, readPrefixes } from '../config/stored.js';
 import { confirmChange } from './confirm.js';
 import { parseValue } from './plain.js';
-import { exactly } from './plan.js';
+import { editing } from './plan.js';
 
 /** The edits that the user has collected for one release, by path. */
 export const basket = new Map();
@@ -33,7 +33,7 @@ export async function publish(edits, options = {}) {
   const isSet = edits.length === 1 && first.after !== undefined;
   const done = await confirmChange({
     title: edits.length > 1 ? `Publish ${edits.length} values` : `${edits[0].text === null ? 'Delete' : 'Publish'} ${edits[0].path}`,
-    intent: isSet ? { set: { path: first.path, value: first.after, if_revision: now[0].revision } } : exactly(changes),
+    intent: isSet ? { set: { path: first.path, value: first.after, if_revision: now[0].revision } } : editing(changes),
     headers: edits.length > 1 ? {} : condition, prefixes, revision,
     warnings: overtaken.length ? [`Somebody changed ${pathsText(overtaken)} while you were editing. “Before” shows their version.`] : [],
     details: edits.map(({ path, text }, index) => lineDiff(path, now[index].text, text)),

@@ -1,16 +1,13 @@
-// Uploads a file as `parley config apply` would: the browser reads it, and the user sees its plan before anything is published.
+// Uploads a file as `parley config apply` would: the browser parses it, and the user sees the node's plan before anything is published.
 import { h } from '../../lib/dom.js';
 import { count } from '../../lib/format.js';
 import { askThen, field } from '../../lib/parts.js';
 import { pathsText } from '../config/cells.js';
-import { applyFile } from '../config/files/apply.js';
 import { FileFault } from '../config/files/faults.js';
-import { relativeTo } from '../config/files/paths.js';
 import { BYTES_MAX, readFile } from '../config/files/read.js';
-import { asFolder, readPrefixes } from '../config/stored.js';
+import { asFolder } from '../config/stored.js';
 import { confirmChange } from './confirm.js';
-import { changesToReplace } from './edits.js';
-import { exactly } from './plan.js';
+import { requestPlan } from './plan.js';
 
 /**
  * @param prefix that is offered as the destination, or null to go by the name of the file
@@ -53,12 +50,15 @@ export function upload({ prefix, profiles }) {
 export async function planOf(name, bytes, destination) {
   const { layers, warnings, untyped } = await readFile(name, bytes, destination);
   const prefixes = [...layers.keys()];
-  const { revision, entries } = await readPrefixes(prefixes);
-  const results = prefixes.map((prefix) => ({ prefix, ...applyFile(relativeTo(prefix, entries), layers.get(prefix), untyped) }));
-  const intentOf = (variant) => exactly(changesToReplace(entries, results.flatMap((result) => [...result[variant]].map(([path, value]) => [result.prefix + path, value]))));
-  const surplus = results.flatMap((result) => result.surplus.map((path) => result.prefix + path));
+  const applying = (prune) => ({ layers: [...layers].map(([prefix, values]) => ({ prefix, prune, files: [{ name, syntax: untyped ? 'properties' : 'typed', values }] })) });
+  const compare = (prune) => requestPlan({ apply: { ...applying(prune), compare_only: true } });
+  const deletedBy = (plan) => plan.layers.flatMap(({ prefix, values }) => values.filter(({ type }) => type === 'delete').map(({ path }) => prefix + path));
+  const compared = await compare(false);
+  const replaced = new Set(deletedBy(compared));
+  // The node refuses to prune the whole configuration.
+  const surplus = prefixes.includes('') ? [] : deletedBy(await compare(true)).filter((path) => !replaced.has(path));
   return {
-    title: `Upload ${name} to ${prefixes.join(', ')}`, prefixes, revision, warnings, intent: intentOf('applied'),
-    option: surplus.length ? { label: `Also delete ${count(surplus.length, 'value')} missing from the file: ${pathsText(surplus)}`, intent: intentOf('pruned') } : null,
+    title: `Upload ${name} to ${prefixes.join(', ') || '/'}`, prefixes, revision: compared.revision, warnings, intent: { apply: applying(false) },
+    option: surplus.length ? { label: `Also delete ${count(surplus.length, 'value')} missing from the file: ${pathsText(surplus)}`, intent: { apply: applying(true) } } : null,
   };
 }

@@ -6,8 +6,9 @@ import { layerOf, layersOf, placeText, readLayers } from '../config/stored.js';
 import { environmentName } from '../services/parts.js';
 import { confirmChange, pipelineNotice } from './confirm.js';
 import { draftOf } from './draft.js';
-import { entryFor, settingsOf } from './edits.js';
+import { settingsOf } from './edits.js';
 import { valueInput } from './input.js';
+import { assigning } from './plan.js';
 
 async function readValue(app, profile, name) {
   const layers = layersOf(app, profile);
@@ -63,10 +64,10 @@ export const editValue = reportingErrors(async ({ app, profile, name, path, secr
     async next() {
       const wanted = newName.read();
       const value = await input.read();
-      const { entries, prefixes, revision, leaf: now } = await readValue(app, profile, wanted);
+      const { prefixes, revision, leaf: now } = await readValue(app, profile, wanted);
       return confirmChange({
         title: `Set ${wanted} in ${placeText(app, profile)}`, prefixes, revision,
-        intent: { set: entryFor(entries, layer, wanted, value, path ?? now?.path) },
+        intent: assigning([{ layer, name: wanted, value, path }]),
         warnings: name && !sameJson(leaf?.value, now?.value) ? [`Somebody changed ${name} while you were editing. “Before” shows their version.`] : [],
       });
     },

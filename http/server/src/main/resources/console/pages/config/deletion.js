@@ -5,7 +5,7 @@ import { count } from '../../lib/format.js';
 import { askThen, field } from '../../lib/parts.js';
 import { confirmChange } from '../changes/confirm.js';
 import { warningNotice } from '../changes/effect.js';
-import { exactly } from '../changes/plan.js';
+import { editing } from '../changes/plan.js';
 import { readInstances } from '../services/fleet.js';
 import { holdsSecret } from './sealed.js';
 import { layerOf, readPrefixes, SHARED } from './stored.js';
@@ -57,6 +57,6 @@ export const deleteService = (app) => confirmDeletion({
 });
 
 export const deleteEnvironment = (app, profile) => confirmDeletion({
-  app, profile, intentOf: (entries) => exactly([...entries.keys()].map((path) => ({ path }))),
+  app, profile, intentOf: (entries) => editing([...entries.keys()].map((path) => ({ path }))),
   remains: `The history, roles, schemas and protections remain. An instance that asks for ${profile} still gets the values that it inherits.`,
 });

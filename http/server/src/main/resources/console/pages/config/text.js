@@ -6,7 +6,7 @@ import { button, failure, loading, tell, toast } from '../../lib/parts.js';
 import { maySome } from '../../lib/permissions.js';
 import { confirmChange } from '../changes/confirm.js';
 import { changesBetween, changesToReplace } from '../changes/edits.js';
-import { exactly } from '../changes/plan.js';
+import { editing } from '../changes/plan.js';
 import { pathsText } from './cells.js';
 import { colourYaml } from './files/colours.js';
 import { FileFault } from './files/faults.js';
@@ -76,7 +76,7 @@ export function textView({ place, actions, prefix, signal, published }) {
       }
       const overwritten = changes.filter(({ path, before }) => !sameJson(before, entries.get(path))).map(({ path }) => path);
       if (overwritten.length) warnings.unshift(`Somebody changed ${pathsText(overwritten)} while you were editing. “Before” shows their version.`);
-      if (!(await confirmChange({ title: `Publish ${prefix}`, intent: exactly(changes), prefixes: [prefix], revision: now.revision, warnings }))) return;
+      if (!(await confirmChange({ title: `Publish ${prefix}`, intent: editing(changes), prefixes: [prefix], revision: now.revision, warnings }))) return;
       discard();
       published();
     }

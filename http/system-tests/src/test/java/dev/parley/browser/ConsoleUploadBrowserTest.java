@@ -1,5 +1,6 @@
 package dev.parley.browser;
 
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
@@ -10,7 +11,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Maps;
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.FilePayload;
 import dev.parley.fixture.Chromium;
 import dev.parley.http.cli.Main;
 import dev.parley.http.cli.config.files.ConfigFile;
@@ -383,6 +386,8 @@ final class ConsoleUploadBrowserTest {
                         "{\"a\":1,\"b\":1,\"c\":true,\"h[0]\":1}",
                         "a.properties",
                         "a=2.50 \nb=07\nc=FALSE\nh[0]=2\nh[1]=3"),
+                new Case("{\"DB_POOL\":1}", "a.yml", "db: {pool: 2}"),
+                new Case("{\"h\":[1]}", "a.properties", "h[0]=2"),
                 new Case("{\"db.pool\":1}", "a.yml", "db: {pool: 2}"),
                 new Case("{\"hosts[0]\":\"a\",\"hosts[1]\":\"b\"}", "a.properties", "hosts[0]=c"),
                 new Case("{\"hosts[0]\":\"a\",\"hosts[1]\":\"b\"}", "a.yml", "hosts: [c]"),
@@ -403,6 +408,32 @@ final class ConsoleUploadBrowserTest {
                 assertEquals(stored(ofCommand), stored(ofConsole), each + (prune ? " with --prune" : ""));
             }
         }
+    }
+
+    @Test
+    @DisplayName("an upload offers to prune a layer, but not the whole configuration")
+    void onlyAPrefixCanBePruned() {
+        store("pruned/prod/", "{\"old\":1}");
+        assertThat(preview("pruned/prod")).containsText("Also delete 1 value missing from the file: pruned/prod/old");
+
+        assertThat(preview("/")).not().containsText("Also delete");
+        Chromium.button(page, "Publish").click();
+        assertThat(page.getByText("Published as revision").first()).isVisible();
+        assertEquals("1", server.get("/v1/config/uploaded").body());
+        assertEquals(Map.of("old", "1"), stored("pruned/prod/"));
+    }
+
+    private static Locator preview(String prefix) {
+        page.navigate(url() + "/console/services");
+        Chromium.button(page, "Upload a file…").click();
+        Locator dialog = page.locator("dialog[open]").last();
+        dialog.locator("input[type=file]")
+                .setInputFiles(new FilePayload("a.yml", "text/plain", "uploaded: 1".getBytes(UTF_8)));
+        dialog.locator("select").selectOption("prefix");
+        dialog.getByPlaceholder("orders/prod/").fill(prefix);
+        Chromium.button(page, "Preview").click();
+        assertThat(dialog).containsText("The dry run passed");
+        return dialog;
     }
 
     private static String url() {

@@ -1,6 +1,7 @@
 package dev.parley.http.appconfig;
 
 import dev.parley.http.message.ResourceNames;
+import dev.parley.store.data.Limits;
 import dev.parley.store.data.ProfilePaths;
 import dev.parley.store.rollout.Target;
 import dev.parley.store.view.ApplicationSchemas;
@@ -71,5 +72,17 @@ public final class LayerNames {
     /** @param layer the prefix of a layer */
     public static String profileOf(String layer) {
         return layer.substring(layer.indexOf('/') + 1, layer.length() - 1);
+    }
+
+    /** The prefixes for a condition {@code unchanged}. If they are too many, it covers their whole applications, or else everything. */
+    public static List<String> covering(List<String> prefixes) {
+        if (prefixes.size() <= Limits.UNCHANGED_PREFIXES_MAX) {
+            return prefixes;
+        }
+        List<String> applications = prefixes.stream()
+                .map(prefix -> prefix.substring(0, prefix.indexOf('/') + 1))
+                .distinct()
+                .toList();
+        return applications.size() <= Limits.UNCHANGED_PREFIXES_MAX ? applications : List.of("");
     }
 }

@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Decides whether two dotted names are spellings of one setting. The console's {@code spellings.js} has the same rules.
+ * Decides whether two dotted names are spellings of one setting.
  *
  * <p>The normal forms of {@link Spellings} only say that some program could confuse two names. That is enough for a warning, but not for a
  * write, because the keys of a map are data: {@code shop-1-12} and {@code shop-11-2} are two shops. Nothing marks a section as a map, so
@@ -44,7 +44,7 @@ public final class SettingNames {
     }
 
     /** Whether the name is written like an environment variable, in a single case. */
-    static boolean isVariable(String name) {
+    public static boolean isVariable(String name) {
         return VARIABLE.matcher(name).matches();
     }
 

@@ -40,19 +40,27 @@ public final class SpellingIndex<T> {
 
     /** The items with this name or another spelling of it. */
     public Set<T> named(String name) {
+        Set<String> similar = lookAlikes(name);
+        if (similar.isEmpty()) {
+            return new LinkedHashSet<>(byName.getOrDefault(name, List.of()));
+        }
         boolean isAmbiguous = hasAmbiguousVariable(name);
         Stream<String> spellings =
-                lookAlikes(name).stream().filter(other -> !isAmbiguous && SettingNames.areSpellings(name, other));
+                similar.stream().filter(other -> !isAmbiguous && SettingNames.areSpellings(name, other));
         return items(Stream.concat(Stream.of(name), spellings));
     }
 
     /** The other names that some program could confuse with this one, whether or not they are spellings of it. */
     public Set<String> lookAlikes(String name) {
-        return Stream.of(withVariableOf(name), byRelaxedName.getOrDefault(Spellings.relaxed(name), List.of()))
-                .filter(group -> group.size() <= SPELLINGS_MAX)
-                .flatMap(List::stream)
-                .filter(other -> !other.equals(name))
-                .collect(Collectors.toCollection(LinkedHashSet::new));
+        Set<String> similar = new LinkedHashSet<>();
+        for (List<String> group :
+                List.of(withVariableOf(name), byRelaxedName.getOrDefault(Spellings.relaxed(name), List.of()))) {
+            if (group.size() <= SPELLINGS_MAX) {
+                similar.addAll(group);
+            }
+        }
+        similar.remove(name);
+        return similar;
     }
 
     /** Whether the name's variable stands for several settings, as {@code KEYS_AB3X} does for {@code keys.aB3x} and {@code keys.Ab3X}. */

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -171,6 +172,11 @@ public final class JsonObject {
     /** The value of a field as JSON, of any type. */
     public Optional<Bytes> json(String field) {
         return Optional.ofNullable(node.get(field)).map(value -> Bytes.utf8(value.toString()));
+    }
+
+    /** The members of this object, of any type, in the order in which they were sent. */
+    public Set<Map.Entry<String, JsonNode>> members() {
+        return node.properties();
     }
 
     /** A whole number of {@code min} to {@code max}. */

@@ -33,6 +33,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -108,34 +109,80 @@ public final class LayerEditor {
      * @param changes of this layer; the changed entries themselves stay as they are
      */
     public static List<ConfigChange> followers(ConfigLayer layer, List<ConfigChange> changes) {
-        Supplier<LayerValues> values = Suppliers.memoize(() -> new LayerValues(layer));
-        return followers(layer, changes, name -> values.get().separateFrom(name));
+        Map<String, JsonNode> edits = editsOf(layer, changes);
+        return changesOf(
+                layer.prefix(), followers(layer, writtenBy(layer, changes), entry -> !edits.containsKey(entry)));
+    }
+
+    /**
+     * As {@link #followers(ConfigLayer, List)}, with relative paths. A missing node stands for a deletion.
+     *
+     * @param mayFollow selects the entries that may change
+     */
+    static Map<String, JsonNode> followers(ConfigLayer layer, ConfigLayer written, Predicate<String> mayFollow) {
+        Supplier<LayerValues> values = Suppliers.memoize(
+                () -> new LayerValues(layer.relatedTo(written.entries().keySet())));
+        return overwritten(layer.only(mayFollow), written, name -> values.get().separateFrom(name));
     }
 
     /** @param spared for each written name, the other spellings that keep their values */
-    static List<ConfigChange> followers(
-            ConfigLayer layer, List<ConfigChange> changes, Function<String, Set<String>> spared) {
-        Map<String, Bytes> others = new LinkedHashMap<>(layer.entries());
-        Map<String, Bytes> written = new LinkedHashMap<>();
-        for (ConfigChange change : changes) {
-            String entry = change.path().toString().substring(layer.prefix().length());
-            others.remove(entry);
-            change.json().ifPresent(json -> written.put(entry, json));
-        }
-        if (written.isEmpty() || others.isEmpty()) {
-            return List.of();
+    static Map<String, JsonNode> overwritten(
+            ConfigLayer others, ConfigLayer written, Function<String, Set<String>> spared) {
+        ConfigLayer related = others.relatedTo(written.entries().keySet());
+        if (related.entries().isEmpty()) {
+            return Map.of();
         }
         try {
-            var editor = new LayerEditor(new ConfigLayer(layer.prefix(), others));
-            MergedConfig.of(List.of(new ConfigLayer(layer.prefix(), written)))
-                    .properties()
-                    .forEach(
-                            property -> editor.overwrite(NamedSetting.single(property), spared.apply(property.name())));
-            return editor.changes();
+            var editor = new LayerEditor(related);
+            editor.follow(written, spared);
+            return editor.edits();
         } catch (UnrepresentableConfig tooLarge) {
             // No application can read such a layer, and the effect of the change says so.
-            return List.of();
+            return Map.of();
         }
+    }
+
+    /** Gives the written values to the stored spellings of their names, and adds nothing. */
+    void follow(ConfigLayer written, Function<String, Set<String>> spared) {
+        MergedConfig.of(List.of(written))
+                .properties()
+                .forEach(property -> overwrite(NamedSetting.single(property), spared.apply(property.name())));
+    }
+
+    /** The entries that the changes of a layer store. */
+    static ConfigLayer writtenBy(ConfigLayer layer, List<ConfigChange> changes) {
+        Map<String, Bytes> written = new LinkedHashMap<>();
+        changes.forEach(change -> change.json().ifPresent(json -> written.put(layer.entryOf(change.path()), json)));
+        return new ConfigLayer(layer.prefix(), written);
+    }
+
+    /** The changes of a layer by relative path. A missing node stands for a deletion. */
+    public static Map<String, JsonNode> editsOf(ConfigLayer layer, List<ConfigChange> changes) {
+        Map<String, JsonNode> edits = new LinkedHashMap<>();
+        changes.forEach(change -> edits.put(
+                layer.entryOf(change.path()),
+                change.json().map(JsonReader::stored).orElseGet(MissingNode::getInstance)));
+        return edits;
+    }
+
+    /**
+     * The reverse of {@link #editsOf}.
+     *
+     * @throws PlanRefusal if a path is not valid
+     */
+    public static List<ConfigChange> changesOf(String prefix, Map<String, JsonNode> edits) {
+        List<ConfigChange> changes = new ArrayList<>();
+        edits.forEach((entry, value) -> changes.add(new ConfigChange(
+                keyOf(prefix + entry),
+                value.isMissingNode() ? Optional.empty() : Optional.of(Bytes.utf8(value.toString())))));
+        return changes;
+    }
+
+    /** Deletes every definition of exactly this name. Its other spellings stay. */
+    void delete(String name) {
+        stored.named(name).stream()
+                .filter(property -> property.name().equals(name))
+                .forEach(this::remove);
     }
 
     /**
@@ -166,10 +213,12 @@ public final class LayerEditor {
             return false;
         }
         JsonNode value = setting.value();
-        Set<Property> spellings = without(spared, stored.named(setting.name()));
+        Set<Property> spellings = Sets.filter(
+                without(spared, stored.named(setting.name())),
+                other -> other.name().equals(setting.name()) || !LayerValues.refersTo(value.asText(), other.name()));
         for (Property spelling : spellings) {
             JsonNode current = JsonReader.stored(spelling.json());
-            write(spelling, spelling.name().equals(setting.name()) ? value : inTypeOf(current, value));
+            write(spelling, spelling.name().equals(setting.name()) ? value : StoredTypes.forSpelling(current, value));
         }
         if (value.isArray()) {
             without(spared, stored.elementsOf(setting.name())).forEach(this::remove);
@@ -198,17 +247,6 @@ public final class LayerEditor {
         }
     }
 
-    /** Variables have no types. If a value only differs in being text, or a text spells a number or a switch, the stored type stays. */
-    static JsonNode inTypeOf(JsonNode current, JsonNode value) {
-        if (current.isValueNode() && value.isValueNode() && current.asText().equals(value.asText())) {
-            return current;
-        }
-        boolean spellsType = value.isTextual()
-                && ((current.isBoolean() && value.asText().matches("true|false"))
-                        || (current.isNumber() && value.asText().matches("-?(0|[1-9][0-9]{0,17})(\\.[0-9]{1,17})?")));
-        return spellsType ? JsonReader.stored(Bytes.utf8(value.asText())) : value;
-    }
-
     private void remove(Property property) {
         write(property, MissingNode.getInstance());
     }
@@ -222,7 +260,7 @@ public final class LayerEditor {
         for (String key : element.list().source().members()) {
             list = list.path(key);
         }
-        JsonNode typed = inTypeOf(list.at(element.pointer()), value);
+        JsonNode typed = StoredTypes.forSpelling(list.at(element.pointer()), value);
         JsonPointer last = element.pointer().last();
         JsonNode parent = list.at(element.pointer().head());
         if (parent instanceof ArrayNode array
@@ -245,7 +283,7 @@ public final class LayerEditor {
     }
 
     /** Removing the last member also removes its object, because an empty object would be a value of its own. */
-    private static JsonNode withMember(JsonNode parent, List<String> keys, JsonNode value) {
+    static JsonNode withMember(JsonNode parent, List<String> keys, JsonNode value) {
         if (keys.isEmpty()) {
             return value.deepCopy();
         }
@@ -261,10 +299,12 @@ public final class LayerEditor {
 
     /** The editable copy of an entry. */
     private JsonNode entry(String path) {
-        return edited.computeIfAbsent(path, absent -> {
-            Bytes json = layer.entries().get(path);
-            return json == null ? MissingNode.getInstance() : JsonReader.stored(json);
-        });
+        return edited.computeIfAbsent(path, this::storedEntry);
+    }
+
+    private JsonNode storedEntry(String path) {
+        Bytes json = layer.entries().get(path);
+        return json == null ? MissingNode.getInstance() : JsonReader.stored(json);
     }
 
     /** Stores a new value as a member of the object that lies above its path, or else as an entry. */
@@ -293,7 +333,7 @@ public final class LayerEditor {
     private void addUnlessSection(String path, @Nullable String section, JsonNode value, Runnable add) {
         if (section == null) {
             add.run();
-        } else if (!value.isObject()) {
+        } else if (!value.isObject() || !value.isEmpty()) {
             throw conflict(path, section);
         }
     }
@@ -311,16 +351,14 @@ public final class LayerEditor {
      * @throws PlanRefusal if a new path is not valid
      */
     List<ConfigChange> changes() {
-        List<ConfigChange> changes = new ArrayList<>();
-        edited.forEach((entry, value) -> {
-            Bytes before = layer.entries().get(entry);
-            if (!JsonEquality.same(before == null ? MissingNode.getInstance() : JsonReader.stored(before), value)) {
-                Optional<Bytes> json =
-                        value.isMissingNode() ? Optional.empty() : Optional.of(Bytes.utf8(value.toString()));
-                changes.add(new ConfigChange(keyOf(layer.prefix() + entry), json));
-            }
-        });
-        return changes;
+        return changesOf(layer.prefix(), edits());
+    }
+
+    /** The {@link #changes} by relative path. A missing node stands for a deletion. */
+    SortedMap<String, JsonNode> edits() {
+        SortedMap<String, JsonNode> edits = new TreeMap<>(edited);
+        edits.entrySet().removeIf(edit -> JsonEquality.same(storedEntry(edit.getKey()), edit.getValue()));
+        return edits;
     }
 
     /** @throws PlanRefusal if the path is not valid, which can happen when a member of an object or a longer name becomes part of it */

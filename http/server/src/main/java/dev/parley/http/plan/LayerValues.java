@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Tells settings apart by what a layer stores. Two spellings that already have different values are separate settings. */
 final class LayerValues {
@@ -47,6 +48,25 @@ final class LayerValues {
         return separate;
     }
 
+    /** The names of all scalars, including the elements of lists. */
+    Set<String> names() {
+        return scalars.keySet();
+    }
+
+    /** The other spellings of a scalar that become the same variable, so that no program can get two different values. */
+    Stream<String> sharingVariableWith(String name) {
+        return names.named(name).stream()
+                .filter(other ->
+                        !other.equals(name) && scalars.containsKey(other) && SettingNames.mustAgree(name, other))
+                .filter(other -> !refersTo(scalars.getOrDefault(name, ""), other)
+                        && !refersTo(scalars.getOrDefault(other, ""), name));
+    }
+
+    /** With {@code db.url=${DB_URL}}, Spring takes one spelling's value from the other, which must therefore keep its own. */
+    static boolean refersTo(String text, String name) {
+        return text.contains("${" + name + "}") || text.contains("${" + name + ":");
+    }
+
     private boolean allAgree(Set<String> spellings) {
         return spellings.isEmpty()
                 || spellings.stream().anyMatch(one -> spellings.stream().allMatch(other -> agree(one, other)));
@@ -56,7 +76,7 @@ final class LayerValues {
      * Sealing a secret twice gives two texts, and comparing their contents would let a writer test guesses. Such texts therefore count as
      * equal only where no program could start otherwise.
      */
-    private boolean agree(String one, String other) {
+    boolean agree(String one, String other) {
         boolean ignoresSecrets = SettingNames.mustAgree(one, other);
         return one.equals(other) || valueOf(one, ignoresSecrets).equals(valueOf(other, ignoresSecrets));
     }

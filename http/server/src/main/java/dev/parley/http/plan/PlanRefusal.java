@@ -7,6 +7,7 @@ public final class PlanRefusal extends RuntimeException {
     public enum Reason {
         UNKNOWN_NAME,
         PATH_CONFLICT,
+        TOO_LARGE,
         WOULD_UNSEAL
     }
 

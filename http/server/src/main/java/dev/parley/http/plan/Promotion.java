@@ -216,7 +216,8 @@ public final class Promotion {
     private static boolean hasValueOf(NamedSetting counterpart, NamedSetting setting) {
         JsonNode current = counterpart.value();
         boolean isExact = counterpart.name().equals(setting.name());
-        return JsonEquality.same(current, isExact ? setting.value() : LayerEditor.inTypeOf(current, setting.value()));
+        return JsonEquality.same(
+                current, isExact ? setting.value() : StoredTypes.forSpelling(current, setting.value()));
     }
 
     /**

@@ -1,7 +1,6 @@
 package dev.parley.http.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.appconfig.ConfigLayer;
@@ -9,7 +8,6 @@ import dev.parley.http.appconfig.EntryLeaf;
 import dev.parley.http.appconfig.JsonEquality;
 import dev.parley.http.appconfig.MergedConfig;
 import dev.parley.http.appconfig.Property;
-import dev.parley.http.appconfig.RelatedEntries;
 import dev.parley.http.appconfig.SpellingIndex;
 import dev.parley.http.message.JsonReader;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
@@ -18,7 +16,6 @@ import dev.parley.store.data.LayerPath;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,6 +24,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The warnings that follow from the result of a change alone, and that every kind of change therefore gets. */
@@ -52,7 +50,7 @@ public final class ResultChecks {
 
     /** A moved secret is sealed anew, so its two texts cannot be compared. */
     private boolean isMoved(ConfigLayer layer, ConfigChange change) {
-        Bytes former = layer.entries().get(entryOf(layer, change));
+        Bytes former = layer.entries().get(layer.entryOf(change.path()));
         Bytes arrival = arrivals.get(withoutApplication(change));
         return change.json().isEmpty()
                 && former != null
@@ -78,7 +76,7 @@ public final class ResultChecks {
         Map<String, Bytes> after = new HashMap<>(before.entries());
         Set<Long> writtenNames = new HashSet<>();
         for (ConfigChange change : changes) {
-            String entry = entryOf(before, change);
+            String entry = before.entryOf(change.path());
             after.remove(entry);
             change.json().ifPresent(json -> {
                 after.put(entry, json);
@@ -89,7 +87,7 @@ public final class ResultChecks {
             emptiedLayers.add(before.prefix());
         }
         for (ConfigChange change : changes) {
-            String entry = entryOf(before, change);
+            String entry = before.entryOf(change.path());
             Bytes former = before.entries().get(entry);
             if (former != null
                     && SealedText.occursIn(former)
@@ -102,12 +100,14 @@ public final class ResultChecks {
 
     /** @param layer with or without the changes */
     public void checkSpellings(ConfigLayer layer, List<ConfigChange> changes) {
-        LayerEditor.followers(layer, changes, name -> Set.of())
-                .forEach(follower -> otherSpellings.add(follower.path().toString()));
-        Map<String, Bytes> written = new LinkedHashMap<>();
-        changes.forEach(change -> change.json().ifPresent(json -> written.put(entryOf(layer, change), json)));
-        List<Property> definitions = MergedConfig.of(List.of(new ConfigLayer(layer.prefix(), written)))
-                .definitions();
+        Set<String> changed =
+                changes.stream().map(change -> layer.entryOf(change.path())).collect(Collectors.toSet());
+        ConfigLayer others = layer.only(entry -> !changed.contains(entry)).relatedTo(changed);
+        ConfigLayer written = LayerEditor.writtenBy(layer, changes);
+        LayerEditor.overwritten(others, written, name -> Set.of())
+                .keySet()
+                .forEach(entry -> otherSpellings.add(layer.prefix() + entry));
+        List<Property> definitions = MergedConfig.of(List.of(written)).definitions();
         var spellings = new SpellingIndex<>(definitions, Property::name);
         Set<Property> compared = Sets.newIdentityHashSet();
         for (Property definition : definitions) {
@@ -119,28 +119,21 @@ public final class ResultChecks {
                 }
             }
         }
-        checkLookAlikes(layer, changes, definitions);
+        checkLookAlikes(others, definitions);
     }
 
     /** Finds separate settings that programs can confuse, such as {@code GMT+1} and {@code GMT-1}, which become one variable. */
-    private void checkLookAlikes(ConfigLayer layer, List<ConfigChange> changes, List<Property> written) {
-        List<String> changed =
-                changes.stream().map(change -> entryOf(layer, change)).toList();
-        Map<String, Bytes> others =
-                new LinkedHashMap<>(Maps.filterKeys(layer.entries(), new RelatedEntries(changed)::includes));
-        changed.forEach(others::remove);
+    private void checkLookAlikes(ConfigLayer others, List<Property> written) {
         Map<String, Property> byName = new HashMap<>();
-        MergedConfig.of(List.of(new ConfigLayer(layer.prefix(), others)))
-                .properties()
-                .forEach(property -> byName.put(property.name(), property));
+        MergedConfig.of(List.of(others)).properties().forEach(property -> byName.put(property.name(), property));
         written.forEach(property -> byName.put(property.name(), property));
         var names = new SpellingIndex<>(byName.keySet(), name -> name);
         for (Property property : written) {
             for (String name : Sets.difference(names.lookAlikes(property.name()), names.named(property.name()))) {
                 Property other = Objects.requireNonNull(byName.get(name));
                 if (!hasValueOf(other, property)) {
-                    lookAlikes.add(layer.prefix() + NamedSetting.pathOf(property));
-                    lookAlikes.add(layer.prefix() + NamedSetting.pathOf(other));
+                    lookAlikes.add(others.prefix() + NamedSetting.pathOf(property));
+                    lookAlikes.add(others.prefix() + NamedSetting.pathOf(other));
                 }
             }
         }
@@ -148,11 +141,7 @@ public final class ResultChecks {
 
     private static boolean hasValueOf(Property one, Property other) {
         JsonNode value = JsonReader.stored(one.json());
-        return JsonEquality.same(value, LayerEditor.inTypeOf(value, JsonReader.stored(other.json())));
-    }
-
-    private static String entryOf(ConfigLayer layer, ConfigChange change) {
-        return change.path().toString().substring(layer.prefix().length());
+        return JsonEquality.same(value, StoredTypes.forSpelling(value, JsonReader.stored(other.json())));
     }
 
     private static List<EntryLeaf> leaves(String entry, Bytes json) {

@@ -1,7 +1,7 @@
 // Between nested values, as files have them, and entries with paths.
 
 /** In a path, ~1 stands for a slash inside a key, and ~0 for a tilde. */
-export const segmentOf = (key) => key.replaceAll('~', '~0').replaceAll('/', '~1');
+const segmentOf = (key) => key.replaceAll('~', '~0').replaceAll('/', '~1');
 export const keyOf = (segment) => segment.replaceAll('~1', '/').replaceAll('~0', '~');
 
 /** The name that a program sees for a path relative to its layer: db.pool for db/pool. A key in brackets joins without a dot. */

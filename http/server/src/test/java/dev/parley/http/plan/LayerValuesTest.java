@@ -1,27 +1,16 @@
 package dev.parley.http.plan;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -65,42 +54,5 @@ final class LayerValuesTest {
             stored.put(pathAndValue[0], Bytes.utf8(pathAndValue[1]));
         }
         assertEquals(expected, followers(stored, entry, json));
-    }
-
-    @Test
-    @Tag("extended")
-    void theConsoleDecidesAsTheNodeDoes(@TempDir Path directory) throws Exception {
-        List<String> families = List.of(
-                "m.max-size m.maxSize m.max_size m.maxsize m.MAX_SIZE m.max.size M_MAX_SIZE M_MAXSIZE m_max_size",
-                "max-size maxSize MAX_SIZE max_size MAXSIZE",
-                "s-1-12 s-11-2 s_1_12 S_1_12 s+1-12 s112",
-                "m.aB3x m.Ab3X m.ab3x M_AB3X m[aB3x] m[a-b3x]",
-                "größe grüße Größe GR_SSE");
-        List<String> values = List.of("1", "1", "1", "2", "parley-sealed:1:a", "parley-sealed:1:b");
-        var random = new Random(1);
-        var script =
-                new StringBuilder(Files.readString(Path.of("src/main/resources/console/pages/changes/spellings.js")));
-        List<String> expected = new ArrayList<>();
-        for (int round = 0; round < 1_000; round++) {
-            String[] names = families.get(round % families.size()).split(" ", -1);
-            ObjectNode layer = JsonNodeFactory.instance.objectNode();
-            random.ints(1 + random.nextInt(3), 0, names.length)
-                    .forEach(i -> layer.put(names[i], values.get(random.nextInt(values.size()))));
-            Map<String, Bytes> stored = new LinkedHashMap<>();
-            layer.forEachEntry((key, value) -> stored.put(key, Bytes.utf8(value.toString())));
-            String name = names[random.nextInt(names.length)];
-            expected.add(name + " in " + layer + ": " + followers(stored, name, "9"));
-            script.append(
-                    "console.log('%1$s in %2$s:', spellingsInStep('%1$s', new Map(Object.entries(%2$s))).sort().join(' '));"
-                            .formatted(name, layer));
-        }
-        Path file = Files.writeString(directory.resolve("cases.mjs"), script);
-        Process node = new ProcessBuilder("node", file.toString())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(node.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-
-        assertEquals(0, node.waitFor(), output);
-        assertIterableEquals(expected, output.lines().toList());
     }
 }

@@ -50,8 +50,8 @@ import java.util.stream.Stream;
  * {@link Draft}. The checks, the effect, the obstacles and the warnings then follow from those entries in the same way for all kinds.
  */
 public final class ConfigPlanResource implements Resource {
-    private static final List<String> KINDS =
-            List.of("changes", "set", "edit", "promote", "undo", "rollback", "rename", "remove", "review");
+    private static final List<String> KINDS = List.of(
+            "changes", "set", "edit", "assign", "apply", "promote", "undo", "rollback", "rename", "remove", "review");
     private static final List<String> ROLLOUT_FIELDS = List.of("stages", "stop_when", "healthy", "untried");
     private static final List<String> RELEASE_FIELDS = List.of("changes", "unchanged", "restores");
 
@@ -84,6 +84,8 @@ public final class ConfigPlanResource implements Resource {
             if (kind.equals("review")) {
                 new ReviewPlan(planning, changes.censuses().directory(), changes.nanos())
                         .write(json, body.requiredText(kind), params);
+            } else if (kind.equals("apply") && body.object(kind).flag(ApplyFiles.COMPARE_ONLY)) {
+                ApplyFiles.read(body.object(kind)).writeComparison(json, planning);
             } else {
                 write(json, planning, params, body, draft(planning, kind, body));
             }
@@ -95,6 +97,7 @@ public final class ConfigPlanResource implements Resource {
             throw switch (refusal.reason()) {
                 case UNKNOWN_NAME -> Problem.field("/promote/names", detail);
                 case PATH_CONFLICT -> Problem.of(ProblemType.PATH_CONFLICT, detail);
+                case TOO_LARGE -> Problem.of(ProblemType.BODY_TOO_LARGE, "/apply", detail);
                 case WOULD_UNSEAL -> Problem.of(ProblemType.WOULD_UNSEAL, detail);
             };
         }
@@ -121,6 +124,8 @@ public final class ConfigPlanResource implements Resource {
         return switch (kind) {
             case "set" -> SetEntry.read(body.object(kind)).draft(planning);
             case "edit" -> EditEntries.read(planning, body.object(kind)).draft(planning);
+            case "assign" -> AssignValues.read(body.object(kind)).draft(planning);
+            case "apply" -> ApplyFiles.read(body.object(kind)).draft(planning);
             case "promote" -> Promote.read(body.object(kind)).draft(planning, secrets);
             case "undo" -> Undo.read(body.object(kind)).draft(planning);
             case "rollback" ->
@@ -163,7 +168,7 @@ public final class ConfigPlanResource implements Resource {
     private static boolean isBlind(Planning planning, JsonObject body, Draft draft) {
         List<Key> paths = draft.changes().stream().map(ConfigChange::path).toList();
         if (paths.stream().allMatch(planning::mayRead)
-                || !(body.has("set") || body.has("edit") || body.has("changes"))) {
+                || Stream.of("changes", "set", "edit", "assign").noneMatch(body::has)) {
             return false;
         }
         paths.forEach(path -> planning.caller().require(Need.of(Verb.WRITE, AccessKind.CONFIG, path)));

@@ -1,20 +1,21 @@
 package dev.parley.http.api.plan;
 
-import dev.parley.http.api.config.ProposedLayers;
 import dev.parley.http.api.config.ReleaseBody;
 import dev.parley.http.appconfig.ConfigLayer;
-import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.UnrepresentableConfig;
 import dev.parley.http.message.JsonObject;
+import dev.parley.http.message.Problem;
 import dev.parley.http.plan.LayerEditor;
 import dev.parley.http.plan.PlanWarning;
+import dev.parley.http.plan.ResultChecks;
+import dev.parley.http.plan.SpellingConflicts;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
-import dev.parley.store.data.LayerPath;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Makes the given changes, and gives the other spellings of the written names the same values in their layers. */
@@ -27,7 +28,7 @@ record EditEntries(List<ConfigChange> changes) {
     Draft draft(Planning planning) {
         List<ConfigChange> followers = new ArrayList<>();
         List<String> guarded = new ArrayList<>();
-        byReadableLayer(planning).forEach((prefix, ofLayer) -> {
+        ResultChecks.byLayer(changes).forEach((prefix, ofLayer) -> {
             if (followers.addAll(followers(planning, prefix, ofLayer))) {
                 guarded.add(prefix);
             }
@@ -45,24 +46,30 @@ record EditEntries(List<ConfigChange> changes) {
                 new Draft.Origin.Edit());
     }
 
-    private Map<String, List<ConfigChange>> byReadableLayer(Planning planning) {
-        Map<String, List<ConfigChange>> layers = new TreeMap<>();
-        for (ConfigChange change : changes) {
-            LayerPath.split(change.path())
-                    .map(LayerPath::layer)
-                    .filter(prefix ->
-                            LayerNames.isLayer(prefix) && planning.caller().may(Planning.toRead(prefix)))
-                    .ifPresent(prefix -> layers.computeIfAbsent(prefix, absent -> new ArrayList<>())
-                            .add(change));
+    /** The other spellings cannot follow in a layer that the caller may not read, because the release would show their entries. */
+    static void requireNoHiddenSpelling(Planning planning, String prefix, List<ConfigChange> ofLayer) {
+        if (!ofLayer.stream()
+                .allMatch(change -> planning.caller().may(Need.of(Verb.WRITE, AccessKind.CONFIG, change.path())))) {
+            return; // The change will be refused anyway, and its caller must learn nothing about the layer.
         }
-        return layers;
+        ConfigLayer layer = planning.layer(prefix);
+        try {
+            if (SpellingConflicts.arePossible(layer, LayerEditor.editsOf(layer, ofLayer))) {
+                planning.caller().require(Planning.toRead(prefix));
+            }
+        } catch (Problem forbidden) {
+            throw forbidden.withDetail("The layer " + prefix
+                    + " has another spelling of a changed name, which must get the same value. " + forbidden.detail());
+        }
     }
 
     private static List<ConfigChange> followers(Planning planning, String prefix, List<ConfigChange> ofLayer) {
         try {
-            ConfigLayer layer = planning.storedLayers().stored(prefix);
-            planning.request().heap().require(ProposedLayers.heapToMerge(List.of(layer)));
-            return LayerEditor.followers(layer, ofLayer);
+            if (planning.caller().may(Planning.toRead(prefix))) {
+                return LayerEditor.followers(planning.layer(prefix), ofLayer);
+            }
+            requireNoHiddenSpelling(planning, prefix, ofLayer);
+            return List.of();
         } catch (UnrepresentableConfig tooLarge) {
             // The change may be what makes the layer readable again.
             return List.of();

@@ -5,6 +5,7 @@ import dev.parley.http.api.config.ProposedLayers;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.secret.HistoryRedactor;
+import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.Problem;
@@ -43,6 +44,17 @@ record Planning(ApiRequest request, OpenRead read) {
 
     ProposedLayers storedLayers() {
         return new ProposedLayers(read, request, List.of(), () -> false);
+    }
+
+    /**
+     * Reads a layer whatever the caller's permissions are, and charges it to the request's memory.
+     *
+     * @throws UnrepresentableConfig if the layer is too large to be read
+     */
+    ConfigLayer layer(String prefix) {
+        ConfigLayer layer = storedLayers().stored(prefix);
+        request.heap().require(ProposedLayers.heapToMerge(List.of(layer)));
+        return layer;
     }
 
     Optional<Bytes> current(Key path) {

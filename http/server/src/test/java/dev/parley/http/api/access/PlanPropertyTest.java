@@ -13,7 +13,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -34,16 +36,19 @@ final class PlanPropertyTest {
     private static final List<String> APPLICATIONS = List.of("orders", "billing", "shop");
     private static final List<String> OWNERS = List.of(SHARED, "orders", "orders", "billing");
     private static final List<String> LAYER_PROFILES = List.of("_base", "staging", "prod");
-    private static final List<String> READ_PROFILES = List.of("default", "staging", "prod");
+    private static final List<String> READ_PROFILES =
+            List.of("default", "staging", "prod", "prod,staging", "staging,prod");
 
-    /** Few names in many spellings, so that changes often meet. */
+    /** Few names in many spellings, so that changes often meet. The shops only look alike. */
     private static final List<String> ENTRIES = List.of(
-            "db db/pool db.pool DB_POOL db/host db/password DB_PASSWORD max-size maxSize MAX_SIZE hosts hosts[0] hosts[1] HOSTS_0 timeout"
+            "db db/pool db.pool DB_POOL db/host db/password DB_PASSWORD max-size maxSize MAX_SIZE hosts hosts[0] hosts[1] HOSTS_0 timeout shops/s-1-12 shops/s-11-2 shops/s-112"
                     .split(" "));
 
     private enum Kind {
         CHANGES,
         SET,
+        ASSIGN,
+        APPLY,
         PROMOTE,
         UNDO,
         ROLLBACK,
@@ -53,11 +58,12 @@ final class PlanPropertyTest {
     }
 
     /** The layers grow on average, because they gain entries more often than an application is removed. */
-    private static final List<Kind> FREQUENT = List.of(Kind.CHANGES, Kind.SET, Kind.SET, Kind.PROMOTE);
+    private static final List<Kind> FREQUENT = List.of(Kind.CHANGES, Kind.SET, Kind.APPLY, Kind.PROMOTE);
 
     private record Reader(String application, String profile) {
+        /** The name of a client makes the node count this reader as an instance. */
         String url() {
-            return "/v1/config-apps/" + application + "?profiles=" + profile;
+            return "/v1/config-apps/" + application + "?client=a&profiles=" + profile;
         }
     }
 
@@ -74,6 +80,9 @@ final class PlanPropertyTest {
     private final Random random = new Random(seed);
     private final List<Long> releases = new ArrayList<>();
     private final Set<Kind> effective = EnumSet.noneOf(Kind.class);
+    /** The settings that the current step names. */
+    private final Set<String> named = new HashSet<>();
+
     private State state = read();
 
     /** Describes the current step in the message of a failure. */
@@ -106,21 +115,47 @@ final class PlanPropertyTest {
 
     /** Returns whether a release was made. */
     private boolean change(Kind kind) {
+        named.clear();
         ObjectNode intent = intent(kind);
         HttpReply reply = plan(intent);
         if (reply.status() / 100 == 4 || !reply.json().has("effect")) {
             return false; // for example an entry below another one, or the undo of an entry that has changed again
         }
-        boolean keepsDeliverable = kind == Kind.SET || kind == Kind.PROMOTE;
+        // Pruning deletes other settings, and can uncover a conflict in a weaker layer.
+        boolean onlyWrites = EnumSet.of(Kind.SET, Kind.ASSIGN, Kind.APPLY).contains(kind)
+                && !intent.findPath("prune").asBoolean();
+        boolean keepsDeliverable = onlyWrites || kind == Kind.PROMOTE;
+        State before = state;
         List<Reader> deliverable = state.values().keySet().stream()
                 .filter(reader -> keepsDeliverable && variables(reader).status() == 200)
                 .toList();
         carryOut(intent, reply.json());
+        if (onlyWrites) {
+            assertOtherSettingsStay(before);
+        }
         for (Reader reader : deliverable) {
             HttpReply variables = variables(reader);
             assertEquals(200, variables.status(), () -> reader + ": " + variables.body() + "\n" + step);
         }
         return true;
+    }
+
+    private void assertOtherSettingsStay(State before) {
+        before.values().forEach((reader, old) -> {
+            for (String name : differences(old, state.values().getOrDefault(reader, JSON.missingNode()))
+                    .findValuesAsText("name")) {
+                boolean isOfSection = name.equals("db")
+                        || (named.contains("db") && settingOf(name).startsWith("db"));
+                assertTrue(isOfSection || named.contains(settingOf(name)), () -> reader + ", " + name + ", " + step);
+            }
+        });
+    }
+
+    /** What the spellings among {@link #ENTRIES} have in common. */
+    private static String settingOf(String name) {
+        return name.startsWith("shops")
+                ? name.replace('/', '.')
+                : name.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
     }
 
     private static boolean warns(JsonNode plan, String type) {
@@ -207,7 +242,10 @@ final class PlanPropertyTest {
             assertEquals(
                     differences(old, after.values().getOrDefault(reader, JSON.missingNode())),
                     listed.getOrDefault(
-                            hasLayer ? reader : new Reader(reader.application(), "default"), JSON.arrayNode()),
+                            hasLayer || reader.profile().contains(",")
+                                    ? reader
+                                    : new Reader(reader.application(), "default"),
+                            JSON.arrayNode()),
                     () -> reader + ", " + step);
         });
     }
@@ -248,6 +286,17 @@ final class PlanPropertyTest {
         switch (kind) {
             case CHANGES -> intent.set("changes", changes());
             case SET -> intent.set("set", write(layer() + pick(ENTRIES)));
+            case ASSIGN -> {
+                String layer = layer();
+                String entry = pick(ENTRIES);
+                intent.putObject("assign")
+                        .putArray("values")
+                        .addObject()
+                        .put("layer", layer)
+                        .put("name", entry.replace('/', '.'))
+                        .set("value", value(layer, entry));
+            }
+            case APPLY -> intent.putObject("apply").putArray("layers").add(fileFor(layer()));
             case PROMOTE -> intent.set("promote", promotion());
             case UNDO -> intent.putObject("undo").put("revision", recentRelease());
             case ROLLBACK ->
@@ -271,6 +320,25 @@ final class PlanPropertyTest {
             }
         }
         return intent;
+    }
+
+    private ObjectNode fileFor(String layer) {
+        ObjectNode files = JSON.objectNode().put("prefix", layer).put("prune", random.nextInt(6) == 0);
+        String syntax = pick(List.of("typed", "typed", "properties", "env"));
+        ObjectNode values = files.putArray("files")
+                .addObject()
+                .put("name", "file")
+                .put("syntax", syntax)
+                .putObject("values");
+        for (int count = 1 + random.nextInt(4); count > 0; count--) {
+            String entry = pick(ENTRIES);
+            if (!entry.equals("db") && !named.contains(settingOf(entry))) {
+                JsonNode value = value(layer, entry);
+                values.set(
+                        entry, syntax.equals("typed") || value.isTextual() ? value : JSON.textNode(value.toString()));
+            }
+        }
+        return files;
     }
 
     private ObjectNode promotion() {
@@ -306,6 +374,7 @@ final class PlanPropertyTest {
     }
 
     private JsonNode value(String layer, String entry) {
+        named.add(settingOf(entry));
         return switch (entry) {
             case "db" -> {
                 ObjectNode members = JSON.objectNode();

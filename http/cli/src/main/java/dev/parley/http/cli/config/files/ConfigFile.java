@@ -1,6 +1,7 @@
 package dev.parley.http.cli.config.files;
 
 import dev.parley.http.cli.config.files.format.FileFormat;
+import dev.parley.http.plan.FileValue;
 import java.nio.file.Path;
 
 /**
@@ -28,6 +29,10 @@ public record ConfigFile(
                 FileScope.NONE,
                 content,
                 false);
+    }
+
+    FileValue.Origin origin() {
+        return new FileValue.Origin(name, format.syntax());
     }
 
     ConfigFile expanded() {

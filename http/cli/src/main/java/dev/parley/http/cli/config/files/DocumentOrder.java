@@ -2,6 +2,8 @@ package dev.parley.http.cli.config.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.plan.EntryPaths;
+import dev.parley.http.plan.FileValue;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.parley.http.appconfig.PropertyNames;
 import dev.parley.http.cli.config.files.format.Diagnostics;
+import dev.parley.http.plan.EntryPaths;
+import dev.parley.http.plan.FileValue;
 import dev.parley.store.data.TextEncoding;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -61,7 +63,7 @@ record FileDocument(ConfigFile file, List<FileValue> values) {
     FileDocument with(String path, String text) {
         return new FileDocument(
                 file,
-                Stream.concat(values.stream(), Stream.of(new FileValue(path, TextNode.valueOf(text), file)))
+                Stream.concat(values.stream(), Stream.of(new FileValue(path, TextNode.valueOf(text), file.origin())))
                         .toList());
     }
 
@@ -92,7 +94,7 @@ record FileDocument(ConfigFile file, List<FileValue> values) {
                     addMembers(path + "/", member.getValue(), into);
                 } else {
                     check(path, member.getValue().toString());
-                    into.add(new FileValue(path, member.getValue(), file));
+                    into.add(new FileValue(path, member.getValue(), file.origin()));
                 }
             }
         }

@@ -7,6 +7,10 @@ import dev.parley.http.appconfig.LineForms;
 import dev.parley.http.appconfig.PropertyNames;
 import dev.parley.http.appconfig.SpellingIndex;
 import dev.parley.http.cli.config.files.format.FileFormat;
+import dev.parley.http.plan.EntryPaths;
+import dev.parley.http.plan.FileValue;
+import dev.parley.http.plan.StoredTypes;
+import dev.parley.http.plan.WantedLayer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,7 +53,7 @@ public final class FileLayer {
         layer.add(
                 file,
                 entries.entrySet().stream()
-                        .map(value -> new FileValue(value.getKey(), value.getValue(), file))
+                        .map(value -> new FileValue(value.getKey(), value.getValue(), file.origin()))
                         .toList());
         layer.isVerbatim = true;
         return layer;
@@ -60,11 +64,8 @@ public final class FileLayer {
         objectEntries = paths;
     }
 
-    /** The stored entries in the form in which they are compared with this layer. */
-    StoredLayer compared(Map<String, JsonNode> stored) {
-        return isVerbatim
-                ? StoredLayer.unsplit(Maps.filterKeys(stored, values()::containsKey))
-                : new StoredLayer(stored).withNewObjects(objectEntries);
+    WantedLayer wanted(boolean prunes) {
+        return new WantedLayer(prefix, values(), objectEntries, isVerbatim, prunes && !isVerbatim);
     }
 
     void replaceValues(Function<FileValue, JsonNode> replacement) {
@@ -94,10 +95,6 @@ public final class FileLayer {
 
     void remove(String setting) {
         settings.remove(setting);
-    }
-
-    Set<String> settingNames() {
-        return settings.keySet();
     }
 
     boolean isEmpty() {
@@ -137,11 +134,12 @@ public final class FileLayer {
      * rank the entries of one layer, so both spellings get the stronger value.
      */
     void overrideOtherSpellings(Consumer<String> warnings) {
-        overrideOtherSpellings(FileFormat.PROPERTIES, PropertyNames::relaxed, warnings);
-        overrideOtherSpellings(FileFormat.ENV, LineForms::variableName, warnings);
+        overrideOtherSpellings(FileValue.Syntax.PROPERTIES, PropertyNames::relaxed, warnings);
+        overrideOtherSpellings(FileValue.Syntax.ENV, LineForms::variableName, warnings);
     }
 
-    private void overrideOtherSpellings(FileFormat format, UnaryOperator<String> naming, Consumer<String> warnings) {
+    private void overrideOtherSpellings(
+            FileValue.Syntax syntax, UnaryOperator<String> naming, Consumer<String> warnings) {
         if (files.size() < 2) {
             return;
         }
@@ -162,7 +160,7 @@ public final class FileLayer {
                                 naming.apply(PropertyNames.of(other.path())).equals(naming.apply(name)))
                         .toList();
                 FileValue winner = spellings.getLast();
-                if (winner.file().format() != format
+                if (winner.file().syntax() != syntax
                         || winner.file().equals(value.file())
                         || separateNames.contains(name)) {
                     return value;

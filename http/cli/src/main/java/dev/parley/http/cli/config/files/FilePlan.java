@@ -4,8 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.parley.http.cli.config.files.StoredLayer.EntryWrite;
+import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.node.config.ConfigException;
+import dev.parley.http.plan.LayerDiff;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Limits;
@@ -24,8 +25,8 @@ import java.util.stream.Stream;
  * @param prefixSchemas the differing schemas of prefixes, which only an export has, and which are not part of the release
  * @param revision at which the layers were read
  */
-record FilePlan(List<LayerDiff> layers, List<SchemaChange> schemas, List<SchemaChange> prefixSchemas, long revision) {
-    FilePlan(List<LayerDiff> layers, long revision) {
+record FilePlan(List<FileDiff> layers, List<SchemaChange> schemas, List<SchemaChange> prefixSchemas, long revision) {
+    FilePlan(List<FileDiff> layers, long revision) {
         this(layers, List.of(), List.of(), revision);
     }
 
@@ -59,14 +60,16 @@ record FilePlan(List<LayerDiff> layers, List<SchemaChange> schemas, List<SchemaC
         comparedPrefixes()
                 .forEach(body.putObject("unchanged").put("since", since).putArray("prefixes")::add);
         long bytes = 0;
-        for (LayerDiff layer : layers) {
+        for (FileDiff layer : layers) {
 
-            for (EntryWrite write : layer.writes()) {
-                ObjectNode change = changes.addObject().put("path", checkedPath(layer, write.path()));
-                write.value().ifPresentOrElse(value -> change.set("value", value), () -> change.put("delete", true));
-                bytes += write.value()
-                        .map(value -> Bytes.utf8(value.toString()).size())
-                        .orElse(0);
+            for (Map.Entry<String, JsonNode> write : layer.writes().entrySet()) {
+                ObjectNode change = changes.addObject().put("path", checkedPath(layer, write.getKey()));
+                if (write.getValue().isMissingNode()) {
+                    change.put("delete", true);
+                } else {
+                    change.set("value", write.getValue());
+                    bytes += Bytes.utf8(write.getValue().toString()).size();
+                }
             }
         }
         for (SchemaChange schema : schemas) {
@@ -86,33 +89,24 @@ record FilePlan(List<LayerDiff> layers, List<SchemaChange> schemas, List<SchemaC
 
     private String largestOrigin() {
         Map<String, Long> sizes = new TreeMap<>();
-        for (LayerDiff layer : layers) {
-            for (EntryWrite write : layer.writes()) {
-                long size = write.path().length()
-                        + write.value().map(JsonNode::toString).orElse("").length();
-                sizes.merge(layer.files().origin(), size, Long::sum);
-            }
+        for (FileDiff layer : layers) {
+            layer.writes()
+                    .forEach((entry, value) -> sizes.merge(
+                            layer.files().origin(),
+                            (long) entry.length() + value.toString().length(),
+                            Long::sum));
         }
         return Collections.max(sizes.entrySet(), Map.Entry.comparingByValue()).getKey();
     }
 
-    /** If the layers are too many for one condition, the condition covers their whole applications, or else everything. */
     private List<String> comparedPrefixes() {
-        List<String> exact = Stream.concat(
+        return LayerNames.covering(Stream.concat(
                         layers.stream().map(layer -> layer.files().prefix()),
                         schemas.stream().map(SchemaChange::path))
-                .toList();
-        if (exact.size() <= Limits.UNCHANGED_PREFIXES_MAX) {
-            return exact;
-        }
-        List<String> applications = exact.stream()
-                .map(prefix -> prefix.substring(0, prefix.indexOf('/') + 1))
-                .distinct()
-                .toList();
-        return applications.size() <= Limits.UNCHANGED_PREFIXES_MAX ? applications : List.of("");
+                .toList());
     }
 
-    private static String checkedPath(LayerDiff layer, String entry) {
+    private static String checkedPath(FileDiff layer, String entry) {
         String path = layer.files().prefix() + entry;
         Optional<String> rule = Key.ruleBrokenBy(Bytes.utf8(path));
         if (rule.isPresent()) {

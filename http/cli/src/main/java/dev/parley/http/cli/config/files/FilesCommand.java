@@ -55,15 +55,14 @@ abstract class FilesCommand extends AskingCommand {
         }
         var stored = new StoredEntries(
                 this::readEntries, files.layers().size() + files.schemas().size());
-        List<LayerDiff> diffs = new ArrayList<>();
-        for (FileLayer layer : files.layers()) {
-            Map<String, JsonNode> entries = stored.below(layer.prefix());
-            if (!options.manifest().secrets().isEmpty()) {
+        if (!options.manifest().secrets().isEmpty()) {
+            for (FileLayer layer : files.layers()) {
+                Map<String, JsonNode> entries = stored.below(layer.prefix());
                 OpenedSecrets.seal(this, options.manifest().secrets(), layer, entries, revision.orElseThrow());
             }
-            diffs.add(new LayerDiff(layer, layer.compared(entries), options.prune));
-            StoredTypes.warnOfLostTypes(diffs.getLast(), this::warn);
         }
+        List<FileDiff> diffs = new ArrayList<>(compare(files.layers(), stored));
+        diffs.forEach(diff -> diff.warnOfLostTypes(this::warn));
         boolean hasLayers = options.to.isEmpty() || !files.applications().isEmpty();
         List<String> storedLayers = hasLayers ? storedPrefixes() : List.of();
         if (options.to.isEmpty()) {
@@ -85,6 +84,14 @@ abstract class FilesCommand extends AskingCommand {
             files.applications().forEach(new StandingWarnings(stored, storedLayers, this::warn)::check);
         }
         return plan;
+    }
+
+    private List<FileDiff> compare(List<FileLayer> layers, StoredEntries stored) {
+        Optional<NodeComparison> comparison = NodeComparison.request(this, layers, options.prune);
+        revision = revision.or(() -> comparison.map(NodeComparison::revision));
+        return comparison.map(NodeComparison::layers).orElseGet(() -> layers.stream()
+                .map(layer -> FileDiff.between(layer, stored.below(layer.prefix()), options.prune))
+                .toList());
     }
 
     /** A schema is never pruned, because another team may have stored it to constrain these files. */
@@ -126,13 +133,12 @@ abstract class FilesCommand extends AskingCommand {
     }
 
     /** @return the deletions of {@code --prune-layers} */
-    private List<LayerDiff> pruneOrListUnfilled(FileSet files, StoredEntries stored, List<String> storedLayers) {
-        List<LayerDiff> deletions = new ArrayList<>();
+    private List<FileDiff> pruneOrListUnfilled(FileSet files, StoredEntries stored, List<String> storedLayers) {
+        List<FileDiff> deletions = new ArrayList<>();
         for (UnfilledLayer layer :
                 UnfilledLayer.among(storedLayers, files, options.profiles, options.namesOnlyDirectories())) {
             if (layer.isCovered()) {
-                LayerDiff deletion = new LayerDiff(
-                        new FileLayer(layer.prefix()), new StoredLayer(stored.below(layer.prefix())), true);
+                FileDiff deletion = FileDiff.between(new FileLayer(layer.prefix()), stored.below(layer.prefix()), true);
                 // A layer of nothing but secrets normally has no file.
                 if (deletion.writes().isEmpty()) {
                     continue;

@@ -1,7 +1,6 @@
 package dev.parley.http.cli.config.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.google.common.collect.Maps;
 import dev.parley.http.appconfig.Ambiguities;
 import dev.parley.http.appconfig.ConfigLayer;
@@ -18,10 +17,9 @@ final class LayerEdit {
     /** @return the new value of each entry by its full path; a missing node stands for a deletion */
     static Map<String, JsonNode> writes(FileLayer files, Map<String, JsonNode> stored) {
         Map<String, JsonNode> writes = new TreeMap<>();
-        new LayerDiff(files, files.compared(stored), false)
+        FileDiff.between(files, stored, false)
                 .writes()
-                .forEach(write ->
-                        writes.put(files.prefix() + write.path(), write.value().orElseGet(MissingNode::getInstance)));
+                .forEach((entry, value) -> writes.put(files.prefix() + entry, value));
         return writes;
     }
 

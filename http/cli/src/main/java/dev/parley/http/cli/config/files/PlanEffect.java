@@ -7,10 +7,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.appconfig.ConfigVariables;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.LineForms;
-import dev.parley.http.cli.config.files.format.FileFormat;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.client.Targets;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.plan.FileValue;
+import dev.parley.http.plan.LayerDiff;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -229,7 +230,7 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
                 .flatMap(layer -> layer.items().stream())
                 .filter(item -> item.kind() == LayerDiff.Kind.ADD)
                 .flatMap(item -> item.to().stream())
-                .filter(value -> value.file().format() == FileFormat.ENV
+                .filter(value -> value.file().syntax() == FileValue.Syntax.ENV
                         && !value.path().contains("/")
                         && !ConfigVariables.isKeptInFile(value.path()))
                 .map(value -> value.file().name() + ": " + PlanReport.shown(value.path()) + " is delivered as "

@@ -4,9 +4,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.parley.coordination.secret.SealedText;
-import dev.parley.http.cli.config.files.LayerDiff.Item;
-import dev.parley.http.cli.config.files.LayerDiff.Kind;
+import dev.parley.http.plan.LayerDiff.Item;
+import dev.parley.http.plan.LayerDiff.Kind;
 import dev.parley.store.data.Texts;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +24,7 @@ public final class PlanReport {
     static String text(FilePlan plan, PlanEffect effect) {
         var secrets = new PlanSecrets(plan);
         List<String> lines = new ArrayList<>();
-        for (LayerDiff layer : plan.layers()) {
+        for (FileDiff layer : plan.layers()) {
             if (!layer.items().isEmpty()) {
                 String prefix = layer.files().prefix();
                 lines.add(layer.files().origin() + " -> " + (prefix.isEmpty() ? "/" : prefix));
@@ -65,18 +64,14 @@ public final class PlanReport {
     }
 
     private static String whyKept(Item item) {
-        return isSealed(item) ? "not in the files; never pruned" : "not in the files; --prune deletes it";
-    }
-
-    private static boolean isSealed(Item item) {
-        return item.from().filter(SealedText::occursIn).isPresent();
+        return item.isPrunable() ? "not in the files; --prune deletes it" : "not in the files; never pruned";
     }
 
     /** A line for each stored value that pruning would delete. Sealed values are normally absent from the files. */
     static List<String> leftovers(FilePlan plan) {
         return plan.layers().stream()
                 .flatMap(layer -> layer.items().stream()
-                        .filter(item -> item.kind() == Kind.KEEP && !isSealed(item))
+                        .filter(Item::isPrunable)
                         .map(item -> shown(layer.files().prefix() + item.path()) + " is " + whyKept(item)))
                 .toList();
     }
@@ -98,7 +93,7 @@ public final class PlanReport {
                 .put("delete", plan.count(Kind.DELETE));
         var secrets = new PlanSecrets(plan);
         ArrayNode layers = json.putArray("layers");
-        for (LayerDiff layer : plan.layers()) {
+        for (FileDiff layer : plan.layers()) {
             ObjectNode described =
                     layers.addObject().put("prefix", layer.files().prefix());
             layer.files().files().forEach(described.putArray("files")::add);

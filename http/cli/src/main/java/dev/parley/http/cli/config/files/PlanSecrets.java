@@ -4,7 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.appconfig.EntryLeaf;
-import dev.parley.http.cli.config.files.LayerDiff.Item;
+import dev.parley.http.plan.FileValue;
+import dev.parley.http.plan.LayerDiff.Item;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -104,7 +105,7 @@ public final class PlanSecrets {
     }
 
     /** One warning for each added or changed value that looks like a password. */
-    static List<String> warnings(LayerDiff layer) {
+    static List<String> warnings(FileDiff layer) {
         return warnings(layer.items().stream().flatMap(item -> item.to().stream()));
     }
 

@@ -1,6 +1,7 @@
 package dev.parley.http.cli.config.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.http.plan.LayerDiff;
 import dev.parley.store.view.ApplicationSchemas;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.parley.http.cli.config.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Suppliers;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import java.util.HashMap;
 import java.util.Map;
@@ -8,6 +9,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Reads the stored entries for a plan. */
 final class StoredEntries {
@@ -15,13 +17,13 @@ final class StoredEntries {
     private static final int MANY_PREFIXES = 50;
 
     private final Function<String, JsonNode> read;
-    private final Optional<NavigableMap<String, JsonNode>> all;
+    private final Supplier<Optional<NavigableMap<String, JsonNode>>> all;
     private final Map<String, NavigableMap<String, JsonNode>> byPrefix = new HashMap<>();
 
     /** @param read returns the entries with a prefix, always at the same revision */
     StoredEntries(Function<String, JsonNode> read, int expectedPrefixes) {
         this.read = read;
-        this.all = expectedPrefixes < MANY_PREFIXES ? Optional.empty() : tryToReadAll();
+        this.all = expectedPrefixes < MANY_PREFIXES ? Optional::empty : Suppliers.memoize(this::tryToReadAll);
     }
 
     private Optional<NavigableMap<String, JsonNode>> tryToReadAll() {
@@ -57,8 +59,8 @@ final class StoredEntries {
     /** The entries by their path relative to the prefix. */
     Map<String, JsonNode> below(String prefix) {
         Map<String, JsonNode> entries = new HashMap<>();
-        for (Map.Entry<String, JsonNode> entry : all.orElseGet(
-                        () -> byPrefix.computeIfAbsent(prefix, absent -> sorted(read.apply(prefix))))
+        for (Map.Entry<String, JsonNode> entry : all.get()
+                .orElseGet(() -> byPrefix.computeIfAbsent(prefix, absent -> sorted(read.apply(prefix))))
                 .tailMap(prefix)
                 .entrySet()) {
             if (!entry.getKey().startsWith(prefix)) {

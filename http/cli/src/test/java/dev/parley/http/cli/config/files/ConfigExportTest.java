@@ -8,6 +8,7 @@ import dev.parley.http.cli.config.files.format.FileFormat;
 import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.plan.EntryPaths;
 import dev.parley.http.server.TestServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -55,7 +56,8 @@ final class ConfigExportTest {
                 restored.putAll(LayerEdit.writes(layer, Map.of()));
                 assertEquals(
                         List.of(),
-                        new LayerDiff(layer, layer.compared(stored.below(layer.prefix())), true).items(),
+                        FileDiff.between(layer, stored.below(layer.prefix()), true)
+                                .items(),
                         "seed " + seed);
             }
             assertTrue(

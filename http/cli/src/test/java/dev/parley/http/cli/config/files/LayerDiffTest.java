@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.plan.EntryPaths;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -19,12 +20,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The writes that follow from a file and the stored entries. In the tables, {@code SEALED} starts a sealed text and {@code ;} a line. */
 final class LayerDiffTest {
-    private static LayerDiff diff(NavigableMap<String, JsonNode> stored, String extension, String text, boolean prune) {
+    private static FileDiff diff(NavigableMap<String, JsonNode> stored, String extension, String text, boolean prune) {
         FileLayer layer = FileLayers.below("p/", FileLayersTest.file("f." + extension, text), warning -> {});
-        return new LayerDiff(layer, new StoredLayer(stored), prune);
+        return FileDiff.between(layer, stored, prune);
     }
 
-    private static LayerDiff diff(String stored, String extension, String text, boolean prune) {
+    private static FileDiff diff(String stored, String extension, String text, boolean prune) {
         NavigableMap<String, JsonNode> entries = new TreeMap<>();
         RandomValues.json(expanded(stored)).forEachEntry(entries::put);
         return diff(entries, extension, expanded(text), prune);
@@ -82,10 +83,8 @@ final class LayerDiffTest {
     void theDifferenceBecomesWrites(String stored, String extension, String text, boolean prune, String writes) {
         assertEquals(
                 expanded(writes),
-                diff(stored, extension, text, prune).writes().stream()
-                        .map(write -> write.value()
-                                .map(value -> write.path() + "=" + value)
-                                .orElse("-" + write.path()))
+                diff(stored, extension, text, prune).writes().entrySet().stream()
+                        .map(write -> write.getValue().isMissingNode() ? "-" + write.getKey() : write.toString())
                         .collect(Collectors.joining(" ")));
     }
 
@@ -172,12 +171,8 @@ final class LayerDiffTest {
             for (int round = 0; round < 4; round++) {
                 String file = tree(random, 2).toString();
                 String context = "seed " + seed + ": " + file + " over " + stored;
-                for (StoredLayer.EntryWrite write :
-                        diff(stored, "json", file, true).writes()) {
-                    write.value()
-                            .ifPresentOrElse(
-                                    value -> stored.put(write.path(), value), () -> stored.remove(write.path()));
-                }
+                stored.putAll(diff(stored, "json", file, true).writes());
+                stored.values().removeIf(JsonNode::isMissingNode);
 
                 assertEquals(List.of(), diff(stored, "json", file, true).items(), context);
                 assertTrue(

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Sets;
 import dev.parley.http.cli.fixture.ProtectedNode;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import java.io.IOException;
@@ -15,6 +16,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -83,7 +86,11 @@ final class PlanRequestTest {
                 403,
                 "{'review':'" + review + "'}",
                 404);
-        for (Map.Entry<String, Integer> request : statuses.entrySet()) {
+        Map<String, Integer> ofValues = Map.of(
+                "{'assign':{'values':[{'layer':'shop/live/','name':'pool','value':2}]}}", 200,
+                "{'apply':{'layers':[{'prefix':'shop/live/','files':[]}],'compare_only':true}}", 403,
+                "{'apply':{'layers':[{'prefix':'shop/live/','files':[],'prune':true}]}}", 403);
+        for (Map.Entry<String, Integer> request : Sets.union(statuses.entrySet(), ofValues.entrySet())) {
             String response =
                     plan("tester", request.getKey(), request.getValue()).toString();
             assertFalse(response.contains("planted") || response.contains("classified"), response);
@@ -169,5 +176,42 @@ final class PlanRequestTest {
         node.run("dev", "config set shop/live/a 1").assertFails(ExitCode.FAILED, stages);
         node.output("dev", "config set shop/live/a 1 " + stages);
         node.run("dev", "config set shop/live/b 1 --review").assertFails(ExitCode.OK, "2:30m 50%:1m");
+    }
+
+    @Test
+    void oddNamesInFilesAndAssignmentsNeverCauseAServerError() throws IOException {
+        admin("config set shop/live/a {\"b\":[1],\"\":{}}");
+        admin("config set shop/live/A_B_0 1");
+        List<String> parts =
+                List.of("a", "a", "b", "A_B", "_0", "/", "/", ".", "[0]", "[", "]", "~", "ü", "\\u0000", "");
+        List<String> values = List.of("1", "'[1'", "'1e9999999999'", "null", "[]", "[[2]]", "{}", "{'b':1}");
+        var random = new Random(81);
+        Function<List<String>, String> pick = choices -> choices.get(random.nextInt(choices.size()));
+        Supplier<String> name = () -> pick.apply(parts) + pick.apply(parts) + pick.apply(parts);
+        Set<Integer> statuses = new TreeSet<>();
+        for (int round = 0; round < 400; round++) {
+            String body = random.nextBoolean()
+                    ? "{'assign':{'values':[{'layer':'shop/live/','name':'%s','value':%s}]}}"
+                            .formatted(name.get(), pick.apply(values))
+                    : "{'apply':{'layers':[{'prefix':'%s','prune':%s,'files':[{'name':'f','syntax':'%s','values':{'%s':%s,'%s':'2'}}]}]}}"
+                            .formatted(
+                                    pick.apply(List.of("shop/live/", "shop/live/", "shop/", "")),
+                                    random.nextBoolean(),
+                                    pick.apply(List.of("typed", "properties", "env")),
+                                    name.get(),
+                                    pick.apply(values),
+                                    name.get());
+            int status = node.server()
+                    .post("/v1/config-plans", body.replace('\'', '"'), node.header("dev"))
+                    .status();
+            assertTrue(status < 500, body);
+            statuses.add(status);
+        }
+        assertTrue(statuses.containsAll(List.of(200, 400, 409)), statuses::toString);
+        assertEquals(
+                "/apply/layers/0/prune",
+                plan("dev", "{'apply':{'layers':[{'prefix':'','files':[],'prune':true}]}}", 400)
+                        .path("field")
+                        .asText());
     }
 }

@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.cli.fixture.ProtectedNode;
+import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -167,5 +170,95 @@ final class SpellingCommandsTest {
 
         node.run("dev", line).assertFails(ExitCode.FAILED, "add --string or write '\"15s\"'");
         node.output("dev", line + " --string");
+    }
+
+    private void store(String entries) throws IOException {
+        ObjectNode release = Endpoint.JSON.createObjectNode();
+        Endpoint.JSON.readTree(entries).forEachEntry((path, value) -> release.withArrayProperty("changes")
+                .addObject()
+                .put("path", "shop/live/" + path)
+                .set("value", value));
+        assertEquals(
+                2,
+                node.server()
+                                .post("/v1/config-releases", release.toString(), node.header("dev"))
+                                .status()
+                        / 100);
+    }
+
+    private String applying(String prefix, String yaml) throws IOException {
+        return "config apply --to " + prefix + " " + Files.writeString(directory.resolve("values.yml"), yaml);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"DB_POOL":10}                | db: {pool: 20}    | {"DB_POOL":20,"db/pool":20}
+            {"db":{"pool":10,"url":"l"}}  | DB_POOL: 20       | {"DB_POOL":20,"db":{"pool":20,"url":"l"}}
+            {"db":{"max-size":1}}         | db: {maxSize: 2}  | {"db":{"max-size":2,"maxSize":2}}
+            {"HOSTS_0":"x","HOSTS_1":"y"} | hosts: [a]        | {"hosts":["a"]}
+            {"DB_URL":"pg"}               | db.url: ${DB_URL} | {"DB_URL":"pg","db.url":"${DB_URL}"}
+            {"m/a-b":1,"m/aB":2}          | m: {aB: 3}        | {"m/a-b":1,"m/aB":3}
+            """)
+    void aFileReachesTheOtherSpellingsOfItsNames(String before, String yaml, String after) throws IOException {
+        store(before);
+        admin(applying("shop/live/", yaml));
+        assertEquals(after, stored());
+    }
+
+    @Test
+    void aCommandThatCannotKeepTheSpellingsInStepChangesNothing() throws IOException {
+        node.addLimitedUser("writer", "write config shop/*");
+        store("{\"DB_POOL\":10}");
+        long revision = node.server().revision();
+
+        node.run("dev", applying("shop/live/", "{DB_POOL: 10, db.pool: 20}"))
+                .assertFails(ExitCode.FAILED, "one environment variable");
+        node.run("dev", applying("shop/live/db/", "pool: 20")).assertFails(ExitCode.FAILED, "one environment variable");
+        // The right guess is refused like a wrong one.
+        for (int value : List.of(10, 20)) {
+            node.run("writer", "config set shop/live/db/pool " + value)
+                    .assertFails(ExitCode.FAILED, "another spelling");
+        }
+
+        assertEquals(revision, node.server().revision());
+        node.output("writer", "config set shop/live/DB_POOL 20");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"DB_POOL":1}               | db.pool=2         | {"DB_POOL":2}
+            {"db":{"a":1,"b":1}}        | db.a db.c=2       | {"db":{"b":1,"c":2}}
+            {"db":{"a-b":1,"aB":1}}     | db.aB=2           | {"db":{"a-b":2,"aB":2}}
+            {"log":1}                   | log.level=2       | {"log":1,"log.level":2}
+            {"log/level":1}             | log=2 log.level   | {"log":2}
+            {"a":1}                     | m[x.y].z=2        | {"a":1,"m[x.y]/z":2}
+            {"IN_BASE":1}               | in.base=2         | {"IN_BASE":2,"in/base":2}
+            {"log/level":1}             | log=2             | path-conflict
+            {"A_B":1,"a/b":1}           | A_B=2 a.b=3       | path-conflict
+            """)
+    void aValueIsAssignedWhereverItsLayerStoresTheName(String before, String edits, String after) throws IOException {
+        admin("config set shop/_base/in/base 0");
+        store(before);
+        ObjectNode intent = Endpoint.JSON.createObjectNode();
+        for (String edit : edits.split(" ", -1)) {
+            String[] parts = edit.split("=", 2);
+            ObjectNode value = intent.withArray("/assign/values")
+                    .addObject()
+                    .put("layer", "shop/live/")
+                    .put("name", parts[0]);
+            if (parts.length == 1) {
+                value.put("delete", true);
+            } else {
+                value.put("value", Integer.parseInt(parts[1]));
+            }
+        }
+
+        var plan = node.server().post("/v1/config-plans", intent.toString(), node.header("dev"));
+        if (plan.status() == 200) {
+            node.server()
+                    .post("/v1/config-releases", plan.json().path("release").toString(), node.header("dev"));
+        }
+
+        assertEquals(after, plan.status() == 200 ? stored() : plan.problem());
     }
 }

@@ -3,6 +3,7 @@ package dev.parley.http.cli.config.files.format;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.node.config.ConfigException;
 import dev.parley.http.node.config.TextFile;
+import dev.parley.http.plan.FileValue;
 import dev.parley.store.data.TextEncoding;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -73,9 +74,12 @@ public enum FileFormat {
         return this == JSON || this == JSONC;
     }
 
-    /** Whether all values are strings. */
-    public boolean isUntyped() {
-        return this == PROPERTIES || this == ENV;
+    public FileValue.Syntax syntax() {
+        return switch (this) {
+            case PROPERTIES -> FileValue.Syntax.PROPERTIES;
+            case ENV -> FileValue.Syntax.ENV;
+            default -> FileValue.Syntax.TYPED;
+        };
     }
 
     /** Whether Spring reads this format, so that a document can select profiles. */

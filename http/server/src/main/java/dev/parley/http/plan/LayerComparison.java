@@ -1,46 +1,42 @@
-package dev.parley.http.cli.config.files;
+package dev.parley.http.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.google.common.collect.Maps;
 import dev.parley.coordination.secret.SealedText;
+import dev.parley.http.appconfig.ConfigLayer;
+import dev.parley.http.appconfig.JsonEquality;
+import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.PropertyNames;
-import dev.parley.http.cli.shared.terminal.CommandFailure;
-import dev.parley.http.cli.shared.terminal.ExitCode;
-import dev.parley.http.node.config.ConfigException;
+import dev.parley.http.plan.LayerDiff.Item;
+import dev.parley.http.plan.LayerDiff.Kind;
+import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Limits;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What has to change in one layer so that it matches the files.
+ * Compares files with the stored values below their prefix.
  *
  * <p>A stored value that the files lack is deleted only when pruning, and a sealed one never. There are two exceptions, in which the files
  * replace the value rather than lack it: the value belongs to a {@linkplain EntryPaths#setting setting} that the files define, such as the
  * tail of a list that became shorter, or it is an empty object that gets members.
  */
-final class LayerDiff {
-    enum Kind {
-        ADD,
-        CHANGE,
-        DELETE,
-        /** The files lack the value, and it stays. */
-        KEEP
-    }
-
-    /** @param path relative to the layer */
-    record Item(Kind kind, String path, Optional<JsonNode> from, Optional<FileValue> to) {}
-
-    private final FileLayer files;
+final class LayerComparison {
+    private final WantedLayer files;
     private final StoredLayer stored;
-    private final boolean prune;
+
     private final NavigableMap<String, FileValue> wanted;
     private final Map<String, FileValue> listConflicts;
     private final Map<String, FileValue> wantedSettings = new HashMap<>();
@@ -49,18 +45,12 @@ final class LayerDiff {
     private final Set<String> sealedSettings = new HashSet<>();
     private final NavigableMap<String, Item> items = new TreeMap<>();
 
-    /** @throws CommandFailure when the files cannot be applied without losing a value that must stay */
-    LayerDiff(FileLayer files, StoredLayer stored, boolean prune) {
+    LayerComparison(WantedLayer files, StoredLayer stored) {
         this.files = files;
         this.stored = stored;
-        this.prune = prune;
-        // Comparing a huge file takes seconds, so a file that cannot fit is refused first.
-        long writes = stored.writesAtLeast(files.settingNames());
-        if (writes > Limits.CHANGES_PER_PROPOSAL_MAX) {
-            throw new ConfigException(files.origin() + ": at least " + writes
-                    + " changes are needed, but a release holds at most " + Limits.CHANGES_PER_PROPOSAL_MAX);
-        }
-        StoredSpelling spelling = new StoredSpelling(files, stored);
+
+        requireFits();
+        StoredSpelling spelling = new StoredSpelling(files.values(), stored);
         wanted = spelling.wanted();
         listConflicts = spelling.listConflicts();
         wanted.forEach((path, value) -> {
@@ -77,6 +67,64 @@ final class LayerDiff {
             }
         });
         wanted.values().forEach(this::compare);
+        if (LayerNames.isLayer(files.prefix())
+                && !files.isVerbatim()
+                && !stored.values().isEmpty()) {
+            keepSpellingsInStep();
+        }
+    }
+
+    /** Comparing a huge file takes seconds, so a file that cannot fit is refused first. */
+    private void requireFits() {
+        long writes = stored.writesAtLeast(
+                files.values().keySet().stream().map(EntryPaths::setting).collect(Collectors.toSet()));
+        if (writes > Limits.CHANGES_PER_PROPOSAL_MAX) {
+            String names = files.values().values().stream()
+                    .map(value -> value.file().name())
+                    .distinct()
+                    .collect(Collectors.joining(", "));
+            throw new PlanRefusal(
+                    PlanRefusal.Reason.TOO_LARGE,
+                    names + ": at least " + writes + " changes are needed, but a release holds at most "
+                            + Limits.CHANGES_PER_PROPOSAL_MAX + ".");
+        }
+    }
+
+    /** A value that the files lack still changes if it is another spelling of a changed name, as with every other command. */
+    private void keepSpellingsInStep() {
+        Map<FileValue.Origin, Map<String, JsonNode>> writtenByFile = new LinkedHashMap<>();
+        items.values().forEach(item -> item.to().ifPresent(value -> writtenByFile
+                .computeIfAbsent(value.file(), absent -> new TreeMap<>())
+                .put(item.path(), value.value())));
+        if (writtenByFile.isEmpty()) {
+            return;
+        }
+        ConfigLayer before = asLayer(stored.values());
+        writtenByFile.forEach((file, written) -> LayerEditor.followers(before, asLayer(written), this::isKept)
+                .forEach((path, value) -> follow(new FileValue(path, value, file))));
+        SpellingConflicts.requireNone(before, edits());
+    }
+
+    private ConfigLayer asLayer(Map<String, JsonNode> values) {
+        return new ConfigLayer(files.prefix(), Maps.transformValues(values, value -> Bytes.utf8(value.toString())));
+    }
+
+    private boolean isKept(String path) {
+        Item item = items.get(path);
+        return item != null && item.kind() == Kind.KEEP;
+    }
+
+    /** @param follower with a missing node if a list of the files replaces this element */
+    private void follow(FileValue follower) {
+        JsonNode former = Objects.requireNonNull(stored.values().get(follower.path()));
+        if (!SealedText.occursIn(follower.value())) {
+            requireStillSealed(follower.path(), former, follower);
+        }
+        Optional<FileValue> to =
+                Optional.of(follower).filter(value -> !value.value().isMissingNode());
+        items.put(
+                follower.path(),
+                new Item(to.isPresent() ? Kind.CHANGE : Kind.DELETE, follower.path(), Optional.of(former), to));
     }
 
     private boolean mustDelete(String path, JsonNode value) {
@@ -86,7 +134,7 @@ final class LayerDiff {
             return true;
         }
         boolean isSealed = SealedText.occursIn(value);
-        if (prune && !isSealed) {
+        if (files.prunes() && !isSealed) {
             return true;
         }
         Optional<FileValue> blocked = EntryPaths.conflict(path, wanted)
@@ -97,6 +145,7 @@ final class LayerDiff {
             return blocked.isPresent();
         }
         throw refusal(
+                PlanRefusal.Reason.PATH_CONFLICT,
                 blocked.get(),
                 "cannot be stored beside " + files.prefix() + path
                         + (isSealed
@@ -128,7 +177,7 @@ final class LayerDiff {
             if (EntryPaths.below(path, items).values().stream().noneMatch(item -> item.kind() == Kind.KEEP)) {
                 items.put(path, new Item(Kind.ADD, path, Optional.empty(), Optional.of(value)));
             }
-        } else if (!JsonValues.same(former, value.value())) {
+        } else if (!JsonEquality.same(former, value.value())) {
             requireStillSealed(path, former, value);
             items.put(path, new Item(Kind.CHANGE, path, Optional.of(former), Optional.of(value)));
         }
@@ -138,50 +187,32 @@ final class LayerDiff {
     private void requireStillSealed(String path, JsonNode former, FileValue replacement) {
         if (SealedText.occursIn(former) && !sealedSettings.contains(EntryPaths.setting(path))) {
             throw refusal(
+                    PlanRefusal.Reason.WOULD_UNSEAL,
                     replacement,
                     "would replace the sealed value of " + files.prefix() + path + " with plain text; remove the key"
                             + " from the file, seal its value with parley config seal, or delete the entry first");
         }
     }
 
-    private static CommandFailure refusal(FileValue value, String cause) {
-        return new CommandFailure(ExitCode.FAILED, value.file().name() + ": " + value.path() + " " + cause);
+    private static PlanRefusal refusal(PlanRefusal.Reason reason, FileValue value, String cause) {
+        return new PlanRefusal(reason, value.file().name() + ": " + value.path() + " " + cause + ".");
     }
 
     private static boolean isEmptyObject(JsonNode value) {
         return value.isObject() && value.isEmpty();
     }
 
-    FileLayer files() {
-        return files;
+    /** The new values by path. A missing node stands for a deletion. */
+    private SortedMap<String, JsonNode> edits() {
+        SortedMap<String, JsonNode> edits = new TreeMap<>();
+        items.values().stream()
+                .filter(item -> item.kind() != Kind.KEEP)
+                .forEach(item ->
+                        edits.put(item.path(), item.to().map(FileValue::value).orElseGet(MissingNode::getInstance)));
+        return edits;
     }
 
-    /** Sorted by path. */
-    List<Item> items() {
-        return List.copyOf(items.values());
-    }
-
-    List<StoredLayer.EntryWrite> writes() {
-        List<String> deleted = new ArrayList<>();
-        Map<String, JsonNode> put = new TreeMap<>();
-        for (Item item : items.values()) {
-            item.to().ifPresent(value -> put.put(item.path(), value.value()));
-            if (item.kind() == Kind.DELETE) {
-                deleted.add(item.path());
-            }
-        }
-        return stored.writes(deleted, put);
-    }
-
-    /** The file that causes a write of the entry; for a deletion, all files of the layer. */
-    String originOf(String entry) {
-        return items.values().stream()
-                .filter(item -> stored.entryOf(item.path()).equals(entry))
-                .flatMap(item -> item.to().stream())
-                .map(value -> value.file().name())
-                .findFirst()
-                .or(() -> Optional.ofNullable(wanted.get(entry))
-                        .map(value -> value.file().name()))
-                .orElseGet(files::origin);
+    LayerDiff result() {
+        return new LayerDiff(List.copyOf(items.values()), stored.writes(edits()));
     }
 }

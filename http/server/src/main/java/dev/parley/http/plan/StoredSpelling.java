@@ -1,4 +1,4 @@
-package dev.parley.http.cli.config.files;
+package dev.parley.http.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
@@ -7,7 +7,7 @@ import dev.parley.http.appconfig.PropertyNames;
 import dev.parley.http.appconfig.Scalar;
 import dev.parley.http.appconfig.SpellingIndex;
 import dev.parley.http.appconfig.UnrepresentableConfig;
-import dev.parley.http.cli.config.files.format.FileFormat;
+import dev.parley.http.plan.FileValue.Syntax;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -33,28 +34,28 @@ final class StoredSpelling {
     /** {@code HOSTS_2} is no new element of the list {@code hosts} if another entry is exported under that name. */
     private final Set<String> storedVariables = new HashSet<>();
 
-    StoredSpelling(FileLayer files, StoredLayer stored) {
+    StoredSpelling(NavigableMap<String, FileValue> values, StoredLayer stored) {
         this.stored = stored;
         this.storedNames = new SpellingIndex<>(stored.values().keySet(), PropertyNames::of);
-        this.wanted = files.values();
-        Set<FileFormat> formats = new HashSet<>();
-        wanted.values().forEach(value -> formats.add(value.file().format()));
-        if (formats.contains(FileFormat.ENV)) {
+        this.wanted = new TreeMap<>(values);
+        Set<Syntax> syntaxes = new HashSet<>();
+        wanted.values().forEach(value -> syntaxes.add(value.file().syntax()));
+        if (syntaxes.contains(Syntax.ENV)) {
             stored.values()
                     .forEach((path, value) -> storedVariables.addAll(
                             variables(Scalar.allIn(path, value)).keySet()));
         }
         stored.values().forEach((path, value) -> {
             matchUnescapedExport(path);
-            if (formats.contains(FileFormat.PROPERTIES)) {
+            if (syntaxes.contains(Syntax.PROPERTIES)) {
                 matchProperties(path, value);
             }
-            if (formats.contains(FileFormat.ENV)) {
+            if (syntaxes.contains(Syntax.ENV)) {
                 matchVariables(path, value);
             }
         });
         matchNames();
-        if (formats.stream().anyMatch(FileFormat::isUntyped)) {
+        if (syntaxes.stream().anyMatch(syntax -> syntax != Syntax.TYPED)) {
             keepTypes();
         }
     }
@@ -100,7 +101,7 @@ final class StoredSpelling {
         Map<String, String> lines = new HashMap<>();
         Scalar.allIn(path, value).forEach(scalar -> lines.put(PropertyNames.escape(scalar.name()), scalar.text()));
         String name = PropertyNames.escape(PropertyNames.of(path));
-        keepIfSame(path, value, lines, name + "[", FileFormat.PROPERTIES);
+        keepIfSame(path, value, lines, name + "[", Syntax.PROPERTIES);
     }
 
     private void matchVariables(String path, JsonNode value) {
@@ -108,16 +109,16 @@ final class StoredSpelling {
                 .keySet()
                 .iterator()
                 .next();
-        if (keepIfSame(path, value, variables(Scalar.allIn(path, value)), name + "_", FileFormat.ENV)
+        if (keepIfSame(path, value, variables(Scalar.allIn(path, value)), name + "_", Syntax.ENV)
                 || wanted.containsKey(path)
                 || storedNames.hasAmbiguousVariable(name)) {
             return;
         }
-        if (isFrom(FileFormat.ENV, name)) {
+        if (isFrom(Syntax.ENV, name)) {
             move(name, path);
         } else if (value.isArray()) {
             elements(name + "_").values().stream()
-                    .filter(element -> element.file().format() == FileFormat.ENV)
+                    .filter(element -> element.file().syntax() == Syntax.ENV)
                     .findFirst()
                     .ifPresent(element -> listConflicts.put(path, element));
         }
@@ -130,12 +131,12 @@ final class StoredSpelling {
      * @param elementPrefix what precedes the index in the path of a list element
      */
     private boolean keepIfSame(
-            String path, JsonNode value, Map<String, String> lines, String elementPrefix, FileFormat format) {
+            String path, JsonNode value, Map<String, String> lines, String elementPrefix, Syntax syntax) {
         boolean isSame = !lines.isEmpty()
                 && (!value.isArray()
                         || elements(elementPrefix).keySet().stream()
                                 .allMatch(element -> lines.containsKey(element) || storedVariables.contains(element)))
-                && lines.entrySet().stream().allMatch(line -> hasText(line.getKey(), line.getValue(), format));
+                && lines.entrySet().stream().allMatch(line -> hasText(line.getKey(), line.getValue(), syntax));
         if (!isSame) {
             return false;
         }
@@ -152,16 +153,16 @@ final class StoredSpelling {
         return wanted.subMap(prefix + '0', prefix + (char) ('9' + 1));
     }
 
-    private boolean hasText(String path, String text, FileFormat format) {
+    private boolean hasText(String path, String text, Syntax syntax) {
         FileValue value = wanted.get(path);
         return value != null
-                && value.file().format() == format
+                && value.file().syntax() == syntax
                 && text.equals(value.value().textValue());
     }
 
-    private boolean isFrom(FileFormat format, String path) {
+    private boolean isFrom(Syntax syntax, String path) {
         FileValue value = wanted.get(path);
-        return value != null && value.file().format() == format;
+        return value != null && value.file().syntax() == syntax;
     }
 
     /** Elements of lists are left alone, because a list is replaced as a whole. */

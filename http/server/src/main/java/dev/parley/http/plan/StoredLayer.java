@@ -1,8 +1,9 @@
-package dev.parley.http.cli.config.files;
+package dev.parley.http.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Maps;
 import dev.parley.http.appconfig.LineForms;
 import dev.parley.http.appconfig.PropertyNames;
 import java.util.HashMap;
@@ -10,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -21,8 +22,6 @@ import java.util.stream.Collectors;
  * one entry when a member changes.
  */
 final class StoredLayer {
-    /** A write of one entry. @param value empty for a deletion */
-    record EntryWrite(String path, Optional<JsonNode> value) {}
 
     private final Map<String, ObjectNode> objects = new HashMap<>();
     private final NavigableMap<String, JsonNode> values = new TreeMap<>();
@@ -92,60 +91,25 @@ final class StoredLayer {
         return EntryPaths.above(path, objects.keySet()).orElse(path);
     }
 
-    /** The writes that delete some {@linkplain #values values} and then put others, sorted by path. */
-    List<EntryWrite> writes(List<String> deleted, Map<String, JsonNode> put) {
-        Map<String, Optional<JsonNode>> writes = new TreeMap<>();
-        Map<String, ObjectNode> edited = new HashMap<>();
-        for (String path : deleted) {
-            String entry = entryOf(path);
-            if (!entry.equals(path)) {
-                remove(copyOf(entry, edited), members(entry, path));
-            }
-            writes.put(entry, Optional.empty());
-        }
-        put.forEach((path, value) -> {
-            String entry = entryOf(path);
-            if (entry.equals(path)) {
-                writes.put(path, Optional.of(value));
-            } else {
-                set(copyOf(entry, edited), members(entry, path), value);
-            }
-        });
-        edited.forEach((entry, object) -> {
-            if (!object.isEmpty()) {
-                writes.put(entry, Optional.of(object));
-            }
-        });
-        return writes.entrySet().stream()
-                .map(write -> new EntryWrite(write.getKey(), write.getValue()))
-                .toList();
+    /** The entries that change if some {@linkplain #values values} do. In both maps, a missing node stands for a deletion. */
+    SortedMap<String, JsonNode> writes(SortedMap<String, JsonNode> edits) {
+        SortedMap<String, JsonNode> entries = new TreeMap<>();
+        // Deletions come first, because they can make room for a new value.
+        Maps.filterValues(edits, JsonNode::isMissingNode).forEach((path, value) -> write(path, value, entries));
+        Maps.filterValues(edits, value -> !value.isMissingNode()).forEach((path, value) -> write(path, value, entries));
+        return entries;
     }
 
-    private ObjectNode copyOf(String entry, Map<String, ObjectNode> edited) {
-        return edited.computeIfAbsent(
-                entry, absent -> Objects.requireNonNull(objects.get(entry)).deepCopy());
-    }
-
-    private static List<String> members(String entry, String path) {
-        return PropertyNames.keys(path.substring(entry.length() + 1));
-    }
-
-    /** Also removes the objects that become empty, because an empty object would be a value of its own. */
-    private static void remove(ObjectNode object, List<String> keys) {
-        JsonNode child = object.path(keys.getFirst());
-        if (keys.size() > 1) {
-            remove((ObjectNode) child, keys.subList(1, keys.size()));
+    private void write(String path, JsonNode value, Map<String, JsonNode> entries) {
+        String entry = entryOf(path);
+        if (entry.equals(path)) {
+            entries.put(path, value);
+        } else {
+            JsonNode object = entries.computeIfAbsent(
+                    entry, absent -> Objects.requireNonNull(objects.get(entry)).deepCopy());
+            entries.put(
+                    entry,
+                    LayerEditor.withMember(object, PropertyNames.keys(path.substring(entry.length() + 1)), value));
         }
-        if (keys.size() == 1 || child.isEmpty()) {
-            object.remove(keys.getFirst());
-        }
-    }
-
-    private static void set(ObjectNode object, List<String> keys, JsonNode value) {
-        ObjectNode parent = object;
-        for (String key : keys.subList(0, keys.size() - 1)) {
-            parent = parent.withObjectProperty(key);
-        }
-        parent.set(keys.getLast(), value);
     }
 }

@@ -1,4 +1,4 @@
-package dev.parley.http.cli.config.files;
+package dev.parley.http.plan;
 
 import dev.parley.http.appconfig.PropertyNames;
 import java.util.NavigableMap;
@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Relations between paths that are relative to one layer. */
-final class EntryPaths {
+public final class EntryPaths {
     private EntryPaths() {}
 
     /** The shortest of the paths that lies above the given one. */
-    static Optional<String> above(String path, Set<String> paths) {
+    public static Optional<String> above(String path, Set<String> paths) {
         for (int slash = path.indexOf('/'); slash >= 0; slash = path.indexOf('/', slash + 1)) {
             if (paths.contains(path.substring(0, slash))) {
                 return Optional.of(path.substring(0, slash));
@@ -24,7 +24,7 @@ final class EntryPaths {
     }
 
     /** A path above or below the given one. A node never stores both. */
-    static Optional<String> conflict(String path, NavigableMap<String, ?> values) {
+    public static Optional<String> conflict(String path, NavigableMap<String, ?> values) {
         return above(path, values.keySet())
                 .or(() -> Optional.ofNullable(below(path, values).ceilingKey(path + '/')));
     }
@@ -33,11 +33,11 @@ final class EntryPaths {
      * The name of the setting that a path belongs to. {@code db/pool} and {@code db.pool} are one setting, and so are {@code hosts} and all
      * of {@code hosts[n]}. A setting is always replaced as a whole.
      */
-    static String setting(String path) {
+    public static String setting(String path) {
         return PropertyNames.withoutIndex(PropertyNames.of(path));
     }
 
-    static boolean isListElement(String path) {
+    public static boolean isListElement(String path) {
         return !setting(path).equals(PropertyNames.of(path));
     }
 }

@@ -1,0 +1,95 @@
+package dev.parley.http.cli.config.files;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.message.JsonObject;
+import dev.parley.http.plan.FileValue;
+import dev.parley.http.plan.LayerDiff;
+import dev.parley.http.plan.WantedLayer;
+import dev.parley.store.data.Bytes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** The differences between files and their layers, as a node has found them at one revision. */
+record NodeComparison(List<FileDiff> layers, long revision) {
+    /** A node responds with these if it is too old for the request, or if the request exceeds its limits or its memory. */
+    private static final Set<Integer> UNSUPPORTED = Set.of(400, 404, 413, 422, 429, 503);
+
+    /** Empty if the node cannot compare the files, which may be larger than any request. */
+    static Optional<NodeComparison> request(AskingCommand command, List<FileLayer> files, boolean prunes) {
+        ObjectNode intent = Endpoint.JSON.createObjectNode();
+        ArrayNode layers = intent.putObject("apply").put("compare_only", true).putArray("layers");
+        List<WantedLayer> wanted =
+                files.stream().map(layer -> layer.wanted(prunes)).toList();
+        wanted.forEach(layer -> describe(layer, layers.addObject()));
+        if (Bytes.utf8(intent.toString()).size() > JsonObject.BODY_BYTES_MAX) {
+            return Optional.empty();
+        }
+        try {
+            JsonNode plan = command.post("/v1/config-plans", intent).json();
+            List<FileDiff> diffs = IntStream.range(0, files.size())
+                    .mapToObj(i -> new FileDiff(
+                            files.get(i),
+                            diff(wanted.get(i), plan.path("layers").required(i))))
+                    .toList();
+            return Optional.of(new NodeComparison(diffs, plan.path("revision").asLong()));
+        } catch (CommandFailure failure) {
+            if (UNSUPPORTED.contains(failure.status())) {
+                return Optional.empty();
+            }
+            throw failure;
+        }
+    }
+
+    private static void describe(WantedLayer layer, ObjectNode json) {
+        json.put("prefix", layer.prefix()).put("verbatim", layer.isVerbatim()).put("prune", layer.prunes());
+        layer.objects().forEach(json.putArray("objects")::add);
+        ArrayNode files = json.putArray("files");
+        Map<FileValue.Origin, ObjectNode> valuesByFile = new HashMap<>();
+        for (FileValue value : layer.values().values()) {
+            valuesByFile
+                    .computeIfAbsent(value.file(), file -> files.addObject()
+                            .put("name", file.name())
+                            .put("syntax", file.syntax().text())
+                            .putObject("values"))
+                    .set(value.path(), value.value());
+        }
+    }
+
+    private static LayerDiff diff(WantedLayer layer, JsonNode json) {
+        Map<String, FileValue.Origin> files = new HashMap<>();
+        layer.values().values().forEach(value -> files.put(value.file().name(), value.file()));
+        List<LayerDiff.Item> items = new ArrayList<>();
+        for (JsonNode item : json.path("values")) {
+            String path = item.path("path").asText();
+            items.add(new LayerDiff.Item(
+                    LayerDiff.Kind.valueOf(item.path("type").asText().toUpperCase(Locale.ROOT)),
+                    path,
+                    item.optional("from"),
+                    item.optional("to")
+                            .map(value -> new FileValue(
+                                    path,
+                                    value,
+                                    Objects.requireNonNull(
+                                            files.get(item.path("file").asText()))))));
+        }
+        SortedMap<String, JsonNode> writes = new TreeMap<>();
+        json.path("stores").forEachEntry(writes::put);
+        json.path("deletes").forEach(entry -> writes.put(entry.asText(), MissingNode.getInstance()));
+        return new LayerDiff(items, writes);
+    }
+}
