@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
  */
 public record EntryLeaf(long name, long nameWithoutIndexes, String key, JsonNode value) {
     private static final Pattern INDEX = Pattern.compile("\\[\\d+]");
-    private static final Pattern NUMBER = Pattern.compile("\\d+");
+
     private static final long FNV_OFFSET = 0xcbf29ce484222325L;
     private static final long FNV_PRIME = 0x100000001b3L;
 
@@ -72,11 +72,20 @@ public record EntryLeaf(long name, long nameWithoutIndexes, String key, JsonNode
 
     /** A letter marks the end of each number, so that {@code shop-1-12} differs from {@code shop-11-2}. */
     private static long extend(long hash, String text) {
-        return NUMBER.matcher(text)
-                .replaceAll("$0n")
-                .codePoints()
-                .filter(Character::isLetterOrDigit)
-                .mapToLong(Character::toLowerCase)
-                .reduce(hash, (sum, letter) -> (sum ^ letter) * FNV_PRIME);
+        long sum = hash;
+        for (int at = 0; at < text.length(); at = text.offsetByCodePoints(at, 1)) {
+            int character = text.codePointAt(at);
+            if (Character.isLetterOrDigit(character)) {
+                sum = (sum ^ Character.toLowerCase(character)) * FNV_PRIME;
+            }
+            if (isDigit(text, at) && !isDigit(text, at + 1)) {
+                sum = (sum ^ 'n') * FNV_PRIME;
+            }
+        }
+        return sum;
+    }
+
+    private static boolean isDigit(String text, int at) {
+        return at < text.length() && text.charAt(at) >= '0' && text.charAt(at) <= '9';
     }
 }
