@@ -46,7 +46,8 @@ export async function requestPlan(intent) {
   const isPointless = !plan.entries.length && plan.effect?.affected.length === 0;
   return {
     ...plan,
-    stages: plan.suggested_stages ?? plan.stages,
+    // Without default stages, a protection only decides how long the first stage lasts.
+    stages: plan.stages ?? plan.suggested_stages?.map((stage) => ({ for: stage.for })),
     release: isPointless ? undefined : exact.get('release'),
     paths: plan.release?.changes?.map(({ path }) => path) ?? [],
     entries: withValues(plan.entries, exact.get('entries'), sides),

@@ -23,8 +23,8 @@ const SIZE = '100%|[1-9]\\d?%|[1-9]\\d*';
 
 /** @param preset a stage of the API, to start from */
 function stageRow(preset, onremove) {
-  let hasOwnSize = Boolean(preset);
-  const { instances, percent = preset ? 100 : 50, labels = '', for: duration = '10m' } = preset ?? {};
+  let hasOwnSize = Boolean(preset?.instances ?? preset?.percent);
+  const { instances, percent = 50, labels = '', for: duration = '10m' } = preset ?? {};
   const size = h('input', {
     required: true, pattern: SIZE, title: 'A percentage such as 20%, or a number of instances', value: instances ?? `${percent}%`, oninput() { hasOwnSize = true; },
   });

@@ -207,7 +207,9 @@ final class ConsolePlanBrowserTest {
         edit("max-size", "8");
         click("Preview and publish…");
         confirm("Publish");
-        assertEquals(List.of("put \"orders/prod/MAX_SIZE\" 8"), console.lastRelease());
+        // As in a promotion, the exact name is stored too, or readers of JSON would keep the base layer's value.
+        assertEquals(
+                List.of("put \"orders/prod/MAX_SIZE\" 8", "put \"orders/prod/max-size\" 8"), console.lastRelease());
     }
 
     private void aDraftOfSeveralValuesChangesAllSpellings() {

@@ -49,7 +49,9 @@ final class LayerComparison {
         this.files = files;
         this.stored = stored;
 
-        requireFits();
+        if (files.values().size() > Limits.CHANGES_PER_PROPOSAL_MAX) {
+            requireFits();
+        }
         StoredSpelling spelling = new StoredSpelling(files.values(), stored);
         wanted = spelling.wanted();
         listConflicts = spelling.listConflicts();

@@ -7,7 +7,7 @@ import dev.parley.http.appconfig.Property;
 import dev.parley.http.appconfig.PropertyNames;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.Problem;
-import dev.parley.http.plan.Assignment;
+import dev.parley.http.plan.ValueAssignment;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.Limits;
 import java.util.ArrayList;
@@ -20,9 +20,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Sets and deletes values by the names that services see, wherever their layers store them. */
-record AssignValues(SortedMap<String, List<Assignment>> byLayer) {
+record AssignValues(SortedMap<String, List<ValueAssignment>> byLayer) {
     static AssignValues read(JsonObject body) {
-        SortedMap<String, List<Assignment>> byLayer = new TreeMap<>();
+        SortedMap<String, List<ValueAssignment>> byLayer = new TreeMap<>();
         Set<String> seen = new HashSet<>();
         for (JsonObject item : body.only(List.of("values")).objects("values", Limits.CHANGES_PER_PROPOSAL_MAX)) {
             String layer = item.only(List.of("layer", "name", "value", "delete", "path"))
@@ -44,7 +44,7 @@ record AssignValues(SortedMap<String, List<Assignment>> byLayer) {
                 throw Problem.field(item.pointer(), "Specify either value or delete, but not both.");
             }
             byLayer.computeIfAbsent(layer, absent -> new ArrayList<>())
-                    .add(new Assignment(name, item.json("value"), item.text("path")));
+                    .add(new ValueAssignment(name, item.json("value"), item.text("path")));
         }
         return new AssignValues(byLayer);
     }
@@ -58,7 +58,7 @@ record AssignValues(SortedMap<String, List<Assignment>> byLayer) {
                 planning.caller().require(Planning.toRead(prefix));
             }
             ConfigLayer visible = mayRead ? planning.layer(prefix) : new ConfigLayer(prefix, Map.of());
-            List<ConfigChange> ofLayer = Assignment.changes(visible, inherited(planning, prefix), assignments);
+            List<ConfigChange> ofLayer = ValueAssignment.changes(visible, inherited(planning, prefix), assignments);
             ofLayer.forEach(changes::add);
             if (mayRead) {
                 guarded.add(prefix);

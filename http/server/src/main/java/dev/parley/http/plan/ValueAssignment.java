@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param value empty to delete the name
  * @param path within the layer, to use if the name is new there
  */
-public record Assignment(String name, Optional<Bytes> value, Optional<String> path) {
+public record ValueAssignment(String name, Optional<Bytes> value, Optional<String> path) {
     /** Dots between brackets belong to their key. */
     private static final Splitter KEYS = Splitter.onPattern("\\.(?![^\\[]*])");
 
@@ -38,7 +38,7 @@ public record Assignment(String name, Optional<Bytes> value, Optional<String> pa
      * @throws PlanRefusal if a name is a section, or if two spellings would get different values
      */
     public static List<ConfigChange> changes(
-            ConfigLayer layer, Collection<Property> inherited, List<Assignment> assignments) {
+            ConfigLayer layer, Collection<Property> inherited, List<ValueAssignment> assignments) {
         // Deletions come first, because they can make room for a new name.
         var deletions = new LayerEditor(layer);
         assignments.stream().filter(each -> each.value.isEmpty()).forEach(each -> deletions.delete(each.name));
@@ -47,11 +47,11 @@ public record Assignment(String name, Optional<Bytes> value, Optional<String> pa
         ConfigLayer remaining = layer.with(edits);
         var editor = new LayerEditor(remaining);
         var values = new LayerValues(remaining);
-        Set<String> assigned = assignments.stream().map(Assignment::name).collect(Collectors.toSet());
+        Set<String> assigned = assignments.stream().map(ValueAssignment::name).collect(Collectors.toSet());
         Function<String, Set<String>> spared =
                 name -> Sets.union(values.separateFrom(name), Sets.difference(assigned, Set.of(name)));
         Map<String, Property> weaker = Maps.uniqueIndex(inherited, Property::name);
-        for (Assignment each : assignments) {
+        for (ValueAssignment each : assignments) {
             each.value.ifPresent(json -> each.write(editor, json, weaker.get(each.name), spared));
         }
         edits.putAll(editor.edits());
