@@ -117,6 +117,8 @@ def table(repetitions: bool) -> list[Step]:
 
         Step("patroni", WITH_ALL, "alone", "a", 25, f"{SHORT_LIVED} {PROGRAM} .ci/trials/clients/try login", needs=("program",)),
         Step("old-libraries", WITH_ALL, "alone", "a", 20, f"{LIBRARIES} --all --release d8884408", needs=("program",)),
+        Step("old-programs", WITH_ALL, "alone", "a", 15, f"{SHORT_LIVED} {PROGRAM} .ci/trials/libraries/try-released-programs d8884408",
+             needs=("program",)),
         Step("etcd-tests", WITH_ALL, "alone", "a", 90, f"{PROGRAM} .ci/trials/etcd-tests/try", needs=("program",)),
         Step("leaks", WITH_ALL, "alone", "a", 45, f"{PROGRAM} .ci/trials/leaks/try", needs=("program",)),
         Step("release", WITH_ALL, "alone", "a", 30, ".ci/trials/release/try"),
