@@ -86,7 +86,9 @@ def table(repetitions: bool) -> list[Step]:
              f"-Dsurefire.excludes='dev/parley/browser/*,dev/parley/manual/*,**/*$*' {KEEP_GOING}",
              needs=("images",), has_surefire_reports=True),
         # The later steps share the jars, so none of those steps may find a jar stale and replace it.
-        Step("jars", ON_DEMAND, "build", "maven", 15, "./parley consistency convict --list", needs=("maven",)),
+        Step("jars", ON_DEMAND, "build", "maven", 15,
+             "./parley consistency convict --list && ./mvnw -B -q -pl http/spring-boot-starter -am -Dmaven.test.skip package",
+             needs=("maven",)),
         Step("program", ON_DEMAND, "build", "maven", 15, "docker/program http/target/parley.jar 3s", needs=("jars",)),
 
         # Most of the step packages is packing, and the suite takes two thirds of a core, so there is room for a third lane.
@@ -99,8 +101,10 @@ def table(repetitions: bool) -> list[Step]:
              inputs=(*IMAGE_FILES, "docker/compose*", *packages("http.node.ensemble"))),
         Step("clients", TRIAL, "trials", "b", 20, f"{SHORT_LIVED} {PROGRAM} .ci/trials/clients/try", needs=("program",),
              inputs=(*ETCD_API, "http/server/src/main/resources/openapi/*", *packages("http.api.openapi"))),
-        Step("apps", TRIAL, "trials", "b", 30, f"{SHORT_LIVED} {PROGRAM} .ci/trials/apps/try", needs=("program",),
-             inputs=(*CANARIES, "docs/guides/spring-boot.md", *packages("http.api.spring", "http.cli.run", "http.cli.config"))),
+        Step("apps", TRIAL, "trials", "b", 30, f"{SHORT_LIVED} {PROGRAM} .ci/trials/apps/try{' --all' if repetitions else ''}",
+             needs=("program",),
+             inputs=(*CANARIES, "docs/guides/spring-*.md", "http/spring-boot-starter/*", "http/client/*",
+                     *packages("http.api.spring", "http.cli.run", "http.cli.config"))),
         Step("kubernetes", TRIAL, "trials", "b", 15, f"{PROGRAM} .ci/trials/kubernetes/try", needs=("program",),
              inputs=(*ETCD_API, *packages("store.memory", "coordination.tls"))),
 
