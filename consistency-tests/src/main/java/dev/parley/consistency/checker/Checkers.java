@@ -34,7 +34,7 @@ public final class Checkers {
                 initial -> new LinearizabilityChecker(new RegisterModel("cas-register", initial)));
         addWithInitial(
                 "register",
-                "the same as cas-register",
+                "read, write, cas; linearizable per key, the same as cas-register",
                 initial -> new LinearizabilityChecker(new RegisterModel("register", initial)));
         add(
                 "versioned-register",
@@ -163,6 +163,20 @@ public final class Checkers {
 
     public static Map<String, Entry> all() {
         return Collections.unmodifiableMap(ENTRIES);
+    }
+
+    /**
+     * Says what a model verifies, as a clause for a report.
+     *
+     * @throws IllegalArgumentException if there is no such model
+     */
+    public static String guarantee(String model) {
+        Entry entry = ENTRIES.get(model);
+        if (entry == null) {
+            throw new IllegalArgumentException(
+                    "unknown model " + model + "; known: " + String.join(", ", ENTRIES.keySet()));
+        }
+        return "the history fits the model " + model + " (" + entry.summary() + ")";
     }
 
     /** The checker of that name, for objects with the usual initial state. */

@@ -1,6 +1,7 @@
 package dev.parley.consistency.cli;
 
 import dev.parley.consistency.cluster.NodeBuild;
+import dev.parley.consistency.run.RepeatOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -8,18 +9,19 @@ import picocli.CommandLine.Option;
 
 /** What nodes are made of. */
 final class BuildOptions {
+    private static final String VARIANTS = "consistency-tests/target/variants";
 
     @Option(
             names = "--jar",
             paramLabel = "FILE",
-            defaultValue = "http/target/parley.jar",
+            defaultValue = NodeBuild.JAR,
             description = "The Parley jar that runs local nodes and restores backups. Default: ${DEFAULT-VALUE}.")
     private Path jar;
 
     @Option(
             names = "--variants",
             paramLabel = "DIRECTORY",
-            defaultValue = "consistency-tests/target/variants",
+            defaultValue = VARIANTS,
             description = "Directory of the deliberately faulty builds, which ./mvnw -Pvariants creates."
                     + " Default: ${DEFAULT-VALUE}.")
     private Path variants;
@@ -30,6 +32,12 @@ final class BuildOptions {
             defaultValue = NodeBuild.IMAGE,
             description = "The Docker image for the nodes. Build it with docker/build. Default: ${DEFAULT-VALUE}.")
     private String image;
+
+    /** Returns the options that select the same builds again. */
+    String command() {
+        return RepeatOptions.ofBuild(image, jar)
+                + RepeatOptions.unlessDefault("--variants", variants, Path.of(VARIANTS));
+    }
 
     /** Returns the jar of the release, whether it exists or not. */
     Path jar() {

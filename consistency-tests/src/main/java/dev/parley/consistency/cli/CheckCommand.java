@@ -15,6 +15,7 @@ import dev.parley.consistency.json.Json;
 import dev.parley.consistency.json.JsonParser;
 import dev.parley.consistency.json.JsonSyntaxException;
 import dev.parley.consistency.report.HtmlReport;
+import dev.parley.consistency.run.RepeatOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -152,9 +153,16 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     private void writeReport(Path file, History history, Verdict verdict) {
-        String command = "./parley consistency check --model " + model + " " + file;
-        HtmlReport.Page page =
-                new HtmlReport.Page(file + " as " + model, Map.of("file", file.toString()), command, history, verdict);
+        String command = "./parley consistency check --model " + model
+                + (initial == null ? "" : " --initial" + RepeatOptions.argument(initial))
+                + RepeatOptions.argument(file.toString());
+        HtmlReport.Page page = new HtmlReport.Page(
+                file + " as " + model,
+                Checkers.guarantee(model),
+                Map.of("file", file.toString()),
+                command,
+                history,
+                verdict);
         try {
             Files.writeString(report, HtmlReport.of(page));
         } catch (IOException notWritten) {

@@ -159,7 +159,9 @@ final class ConvictCommand implements Callable<Integer> {
         Validity answer = Validity.UNKNOWN;
         String remark;
         try {
-            RunOutcome outcome = new Runner(own, "./parley consistency convict --variant " + variant.name())
+            String command = "./parley consistency convict --variant " + variant.name() + " --runner " + runner
+                    + builds.command();
+            RunOutcome outcome = new Runner(own, command)
                     .run(
                             variant.scenario(),
                             new TestBed(build, own.resolve("nodes"), runner.equals("docker")),

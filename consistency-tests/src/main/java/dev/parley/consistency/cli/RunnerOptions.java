@@ -10,6 +10,7 @@ import dev.parley.consistency.cluster.EtcdProcesses;
 import dev.parley.consistency.cluster.LocalProcesses;
 import dev.parley.consistency.cluster.NodeBuild;
 import dev.parley.consistency.fault.Faults;
+import dev.parley.consistency.run.RepeatOptions;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Path;
@@ -168,13 +169,14 @@ final class RunnerOptions {
     /** Returns the options that describe the same cluster again. */
     String command(boolean secured) {
         if (endpoints.isEmpty() && !etcd.isEmpty()) {
-            return " --etcd " + etcd + " --nodes " + nodes;
+            return " --etcd" + RepeatOptions.argument(etcd) + " --nodes " + nodes;
         }
-        return endpoints.isEmpty()
+        String cluster = endpoints.isEmpty()
                 ? " --runner " + runner + " --nodes " + nodes
                         + (zookeeper.equals("external") ? " --zookeeper external" : "")
                         + (secured ? " --secure" : "") + (variant.isEmpty() ? "" : " --variant " + variant)
                 : " --endpoints "
                         + String.join(",", endpoints.stream().map(URI::toString).toList());
+        return cluster + builds.command();
     }
 }

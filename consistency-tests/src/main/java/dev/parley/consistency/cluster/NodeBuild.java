@@ -18,6 +18,9 @@ public record NodeBuild(Path java, Path jar, Optional<Path> overlay, String imag
     /** The image that docker/build makes for tests. */
     public static final String IMAGE = "parley:test";
 
+    /** The jar that Maven builds, relative to the checkout. */
+    public static final String JAR = "http/target/parley.jar";
+
     public static final String MAIN = "dev.parley.http.cli.Main";
 
     public NodeBuild(Path java, Path jar, Optional<Path> overlay) {

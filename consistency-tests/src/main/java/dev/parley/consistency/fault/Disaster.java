@@ -42,11 +42,6 @@ abstract class Disaster implements Fault {
         this.journal = journal;
     }
 
-    @Override
-    public boolean needsClients() {
-        return true;
-    }
-
     FaultJournal journal() {
         return Objects.requireNonNull(journal, "the fault is not attached to a run");
     }

@@ -18,11 +18,6 @@ public interface Fault {
     /** Called before the first {@link #begin} if the workload has a service, for faults that hit its workers. */
     default void aimAt(WorkerPool pool) {}
 
-    /** Whether the fault waits for the clients' progress. If so, the clients work until it has ended, even when the run's time is over. */
-    default boolean needsClients() {
-        return false;
-    }
-
     /**
      * Makes things go wrong. Returns what was done to whom, for people, such as {@code n2} or {@code n1 | n2 n3}.
      *

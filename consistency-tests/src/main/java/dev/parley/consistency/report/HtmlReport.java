@@ -26,15 +26,23 @@ import java.util.stream.Stream;
 public final class HtmlReport {
     private static final int FINDINGS_SHOWN = 20;
     private static final int EVENTS_EMBEDDED = 20_000;
+    private static final int ITEMS_SHOWN = 12;
     private static final int VALUE_SHOWN_MAX = 300;
 
     /**
      * The content of the page.
      *
+     * @param guarantee what the checker verified, as a clause
      * @param facts name and value of what describes the run
      * @param command the command that runs or checks the same again
      */
-    public record Page(String title, Map<String, String> facts, String command, History history, Verdict verdict) {}
+    public record Page(
+            String title,
+            String guarantee,
+            Map<String, String> facts,
+            String command,
+            History history,
+            Verdict verdict) {}
 
     private final Page page;
     private final List<Operation> operations;
@@ -73,6 +81,7 @@ public final class HtmlReport {
                 + "</style></head><body>"
                 + "<header class=\"" + answer + "\"><p class=\"verdict\">" + answer + " <span>" + escape(page.title())
                 + "</span></p><h1>" + escape(headline()) + "</h1><p>" + escape(summary()) + "</p>"
+                + "<p>What was checked: " + escape(page.guarantee()) + ".</p>"
                 + "<p class=\"again\">To run it again: <code>" + escape(page.command()) + "</code></p></header><main>"
                 + findings()
                 + section("Over time", legend() + plots.latency() + plots.rate())
@@ -108,10 +117,12 @@ public final class HtmlReport {
                 .map(Finding::sentence)
                 .findFirst()
                 .orElse("");
+        String successes = operations.stream().filter(Operation::ok).count() + " of " + operations.size()
+                + " operations succeeded" + (seconds > 0 ? " in " + Math.round(seconds) + " s." : ".");
         return switch (page.verdict().answer()) {
-            case VALID -> operations.size() + " operations in " + Math.round(seconds) + " s violated no guarantee.";
+            case VALID -> successes;
             case INVALID -> first;
-            case UNKNOWN -> "The check found no violation, but could not rule one out. " + first;
+            case UNKNOWN -> successes + " The check found no violation, but could not rule one out. " + first;
         };
     }
 
@@ -199,12 +210,41 @@ public final class HtmlReport {
     private String facts() {
         StringBuilder table = new StringBuilder("<table class=\"facts\">");
         page.facts().forEach((name, value) -> table.append(fact(name, value)));
-        page.verdict().facts().forEach((name, value) -> table.append(fact(name.replace('_', ' '), abbreviate(value))));
+        page.verdict().facts().forEach((name, value) -> table.append(fact(name.replace('_', ' '), describe(value))));
         return table.append("</table>").toString();
     }
 
     private static String fact(String name, String value) {
         return "<tr><th>" + escape(name) + "<td>" + escape(value) + "</tr>";
+    }
+
+    /** Puts a fact into words, such as "read (ok: 7, fail: 1)". The complete JSON is in verdict.json. */
+    private static String describe(Json value) {
+        return switch (value) {
+            case Json.Array(List<Json> items) ->
+                enumerate(items.stream().map(HtmlReport::describeNested), items.size());
+            case Json.Obj(Map<String, Json> members) ->
+                enumerate(
+                        members.entrySet().stream()
+                                .map(member -> member.getKey()
+                                        + (isCompound(member.getValue()) ? " " : ": ")
+                                        + describeNested(member.getValue())),
+                        members.size());
+            default -> abbreviate(value);
+        };
+    }
+
+    private static String describeNested(Json value) {
+        return isCompound(value) ? "(" + describe(value) + ")" : describe(value);
+    }
+
+    private static boolean isCompound(Json value) {
+        return value instanceof Json.Array || value instanceof Json.Obj;
+    }
+
+    private static String enumerate(Stream<String> items, int count) {
+        String more = count > ITEMS_SHOWN ? " and " + (count - ITEMS_SHOWN) + " more" : "";
+        return count == 0 ? "none" : items.limit(ITEMS_SHOWN).collect(Collectors.joining(", ", "", more));
     }
 
     /** The value as text, cut off when it is as long as the content of a whole store. */

@@ -34,6 +34,7 @@ public final class Clients {
     private final AtomicLong acknowledged = new AtomicLong();
     private final List<Thread> threads = new ArrayList<>();
     private final MissingEvidence evidence = new MissingEvidence();
+    private volatile SuccessQuota quota = new SuccessQuota("", List.of());
     private int starts;
     private volatile boolean stopped;
 
@@ -47,15 +48,29 @@ public final class Clients {
     /**
      * Works until the time of the plan is over, and every operation has ended.
      *
-     * @param pending whether something has not happened yet that the run is for; then clients go on for up to as long again, or three
-     *     minutes, because on a busy machine a node may take that long to come back
+     * @param pending whether the run still needs the clients, which then work past the plan's time. It must become false eventually.
      */
     public void work(BooleanSupplier pending) throws InterruptedException {
-        long end = System.nanoTime() + plan.time().toNanos();
-        long last = end + Math.max(plan.time().toNanos(), TestContext.READY_WITHIN.toNanos());
-        start(() -> System.nanoTime() - end < 0
-                || (pending.getAsBoolean() || lacksEvidence(end)) && System.nanoTime() - last < 0);
+        var end = new AtomicLong(System.nanoTime() + plan.time().toNanos());
+        start(() -> {
+            long now = System.nanoTime();
+            if (pending.getAsBoolean()) {
+                end.updateAndGet(planned -> now - planned > 0 ? now : planned);
+                return true;
+            }
+            long overtime = now - end.get();
+            return overtime < 0 || lacksEvidence(end.get()) && overtime < TestContext.READY_WITHIN.toNanos();
+        });
         join();
+    }
+
+    /** Starts to count the successes of the operations that begin from now on. */
+    void beginQuota(String period) {
+        quota = new SuccessQuota(period, workload.requiredOperations());
+    }
+
+    SuccessQuota quota() {
+        return quota;
     }
 
     /** On a busy machine, faults can keep the majority down for all of a short run, which would then have no verdict. */
@@ -70,11 +85,11 @@ public final class Clients {
 
     /** Works in the background until {@link #stop}. */
     public void start() {
-        stopped = false;
-        start(() -> !stopped);
+        start(() -> true);
     }
 
     private void start(BooleanSupplier active) {
+        stopped = false;
         long seed = plan.seed() * 1_000_003 + 1_000L * starts++;
         for (int i = 0; i < plan.clients(); i++) {
             int client = i;
@@ -101,7 +116,7 @@ public final class Clients {
         NodeClient node = nodes.get(client % nodes.size());
         long intervalNanos = 1_000_000_000L * plan.clients() / plan.rate();
         long process = processes.getAndIncrement();
-        while (active.getAsBoolean() && begun.incrementAndGet() <= plan.operationsMax()) {
+        while (!stopped && active.getAsBoolean() && begun.incrementAndGet() <= plan.operationsMax()) {
             long begunNanos = System.nanoTime();
             Completion completion = perform(process, workload.next(client, random), node);
             if (completion.type() == Type.INFO) {
@@ -136,10 +151,12 @@ public final class Clients {
         String name = Long.toString(process);
         Map<String, Json> where =
                 Map.of("node", Json.of(node.name()), "api", Json.of(node.api().toString()));
+        SuccessQuota quotaAtInvocation = quota;
         recorder.record(name, Type.INVOKE, call.f(), call.key(), call.value(), where);
         long begunNanos = System.nanoTime();
         Completion completion = call.perform().apply(node).with("node", Json.of(node.name()));
         recorder.record(name, completion.type(), call.f(), call.key(), completion.value(), completion.fields());
+        quotaAtInvocation.record(call, completion);
         evidence.record(call.f(), begunNanos, completion.type() == Type.OK);
         if (completion.type() == Type.OK) {
             acknowledged.incrementAndGet();

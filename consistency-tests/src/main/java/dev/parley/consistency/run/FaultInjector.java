@@ -11,6 +11,7 @@ import dev.parley.consistency.json.Json;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,12 +19,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
-/** Lets the faults of a plan happen one after the other, each once before any of them is repeated, in an order that the seed decides. */
+/**
+ * Lets the faults of a plan happen one after the other, each once before any of them is repeated, in an order that the seed decides. Before
+ * the first fault and after each recovery, the injector waits until the clients have met a {@link SuccessQuota}.
+ */
 final class FaultInjector {
     private static final Duration RECOVERY_MAX = Duration.ofSeconds(15);
     private static final Duration FULL_RECOVERY_MAX = Duration.ofMinutes(2);
@@ -33,13 +37,14 @@ final class FaultInjector {
     private final Map<String, Fault> faults = new LinkedHashMap<>();
     private final Map<String, Integer> effects = new LinkedHashMap<>();
     private final Map<String, String> errors = new LinkedHashMap<>();
-    private final Set<String> pending = ConcurrentHashMap.newKeySet();
+    private final Set<String> pending = new HashSet<>();
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final Thread thread = Thread.ofPlatform().daemon().name("faults").unstarted(this::inject);
     private final List<Json> stallMillis = new ArrayList<>();
     private Verdict availability = Verdict.valid();
     private long endNanos;
-    private volatile boolean activeFaultNeedsClients;
+    private boolean isInOutage;
+    private Verdict successes = Verdict.valid();
 
     FaultInjector(TestContext context, Function<String, Optional<Fault>> known) {
         this.context = context;
@@ -54,9 +59,11 @@ final class FaultInjector {
     void start() {
         faults.values().forEach(fault -> fault.attach(context.recorder()));
         context.service().ifPresent(pool -> faults.values().forEach(fault -> fault.aimAt(pool)));
-        // The clients start after this call, so their deadline is never earlier than this one.
         endNanos = System.nanoTime() + context.plan().time().toNanos();
-        thread.start();
+        if (!faults.isEmpty()) {
+            context.clients().beginQuota("before the first fault");
+            thread.start();
+        }
     }
 
     /** Ends the fault that is active, and then every other one, in case that one of them could not be ended before. */
@@ -67,12 +74,12 @@ final class FaultInjector {
         context.recorder().note("healed", Json.NULL, Map.of());
     }
 
-    /** Whether some fault has not happened yet, or cannot finish without the clients. Any thread may ask. */
+    /** Whether a fault, or the successes after it, are still to come. Any thread may ask. */
     boolean needsClients() {
-        return !pending.isEmpty() || activeFaultNeedsClients;
+        return thread.isAlive();
     }
 
-    /** Returns how often each fault was seen to take effect; unknown when one never was. */
+    /** Returns how often each fault was seen to take effect. The verdict is unknown if one never was, or too few operations succeeded. */
     Verdict evidence() {
         Map<String, Json> seen = new LinkedHashMap<>();
         List<Finding> missing = new ArrayList<>();
@@ -84,8 +91,12 @@ final class FaultInjector {
                         "no-evidence", "", "The fault " + fault + " was never seen to take effect" + error + "."));
             }
         });
+        if (isInOutage) {
+            missing.add(new Finding(
+                    "no-evidence", "", "The injection of faults ended with an error, before the last recovery."));
+        }
         Map<String, Json> facts = Map.of("faults_seen", new Json.Obj(seen));
-        return new Verdict(missing.isEmpty() ? Validity.VALID : Validity.UNKNOWN, missing, facts);
+        return successes.and(new Verdict(missing.isEmpty() ? Validity.VALID : Validity.UNKNOWN, missing, facts));
     }
 
     /** Returns whether connected majorities stayed available. Call it after {@link #stop}. */
@@ -98,39 +109,69 @@ final class FaultInjector {
         int length = Math.clamp(context.plan().time().toMillis() / 12, 200, 8_000);
         List<String> next = new ArrayList<>();
         boolean hasRecovered = true;
-        while (!faults.isEmpty() && !pause(length / 2 + random.nextInt(length))) {
+        String previous = "";
+        while (!pause(capped(length / 2 + random.nextInt(length)))) {
+            boolean continuesOutage = isInOutage;
+            if (!continuesOutage && !awaitSuccesses()) {
+                return;
+            }
+            if (pending.isEmpty() && System.nanoTime() - endNanos >= 0) {
+                break;
+            }
             if (next.isEmpty()) {
                 next.addAll(faults.keySet());
                 Collections.shuffle(next, random);
             }
             String name = next.removeFirst();
             Fault fault = Objects.requireNonNull(faults.get(name));
-            // The flag is set first, so that the clients cannot stop between the deadline check and the fault.
-            activeFaultNeedsClients = fault.needsClients();
-            // After the deadline the clients may have stopped, so nobody would observe another fault.
-            if (pending.isEmpty() && System.nanoTime() - endNanos > 0) {
-                activeFaultNeedsClients = false;
-                return;
-            }
             inject(name, fault, random, length);
             // Many faults need a leader or a running node. If the cluster was still recovering from the previous
             // fault, this one gets a second attempt, because a run in which it never takes effect has no verdict.
             boolean wasTooEarly = !hasRecovered && pending.contains(name) && effects.getOrDefault(name, 0) == 0;
-            if (wasTooEarly && awaitRecovery(FULL_RECOVERY_MAX)) {
+            if (wasTooEarly && awaitRecovery(previous, FULL_RECOVERY_MAX)) {
+                if (!awaitSuccesses()) {
+                    return;
+                }
                 inject(name, fault, random, length);
             }
             pending.remove(name);
-            activeFaultNeedsClients = false;
-            // Three times of four the cluster may recover before the next fault. Without that, a short run would see
-            // little but refusals.
-            hasRecovered = random.nextInt(4) != 0 && awaitRecovery(RECOVERY_MAX);
+            previous = name;
+            // One outage in four has a second fault, which hits the cluster in the middle of its recovery.
+            boolean endsOutage = random.nextInt(4) != 0 || continuesOutage;
+            hasRecovered = endsOutage && awaitRecovery(name, RECOVERY_MAX);
         }
+        if (isInOutage) {
+            awaitRecovery(previous, RECOVERY_MAX);
+        }
+        awaitSuccesses();
     }
 
-    /** Returns whether all nodes became ready before the timeout and before the end of the run. */
-    private boolean awaitRecovery(Duration timeout) {
+    /** Once every fault has happened, a pause ends just after the plan's time. */
+    private long capped(long millis) {
+        return pending.isEmpty()
+                ? Math.min(millis, TimeUnit.NANOSECONDS.toMillis(endNanos - System.nanoTime()) + 1)
+                : millis;
+    }
+
+    /** Ends an outage, and returns whether all nodes became ready in time. */
+    private boolean awaitRecovery(String fault, Duration timeout) {
+        boolean areReady = await(context::areReady, timeout);
+        context.clients().beginQuota("after the fault " + fault);
+        isInOutage = false;
+        return areReady;
+    }
+
+    private boolean awaitSuccesses() {
+        SuccessQuota quota = context.clients().quota();
+        await(quota::isMet, TestContext.READY_WITHIN);
+        successes = quota.verdict();
+        return successes.answer() == Validity.VALID;
+    }
+
+    /** Returns whether the condition became true before the timeout and before the clients stopped. */
+    private boolean await(BooleanSupplier condition, Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
-        while (!context.areReady()) {
+        while (!condition.getAsBoolean()) {
             if (pause(INTERVAL_MILLIS) || System.nanoTime() - deadline >= 0) {
                 return false;
             }
@@ -144,6 +185,7 @@ final class FaultInjector {
                 && availability.answer() == Validity.VALID
                 && !Faults.canChangeQuorum(context.plan().faults())
                 && context.areReady();
+        isInOutage = true;
         boolean begun = attempt(name, () -> {
             context.recorder().note(name, Json.of("begins"), Map.of());
             note(name, "begin", Json.of(fault.begin(context.cluster(), random)));
@@ -155,7 +197,7 @@ final class FaultInjector {
         if (begun && judged) {
             awaitMajority(name, fault);
         }
-        pause(TimeUnit.NANOSECONDS.toMillis(earliestEnd - System.nanoTime()));
+        pause(capped(TimeUnit.NANOSECONDS.toMillis(earliestEnd - System.nanoTime())));
         attempt(name, () -> {
             String proof = begun ? fault.evidence(context.cluster()) : "";
             effects.merge(name, proof.isEmpty() ? 0 : 1, Integer::sum);

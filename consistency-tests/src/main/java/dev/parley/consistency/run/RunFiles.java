@@ -103,6 +103,6 @@ public final class RunFiles {
         facts.put("seed", Long.toString(plan.seed()));
         String title = plan.name()
                 + (plan.faults().isEmpty() ? " without faults" : " with " + String.join(", ", plan.faults()));
-        return new HtmlReport.Page(title, facts, command, outcome.history(), outcome.verdict());
+        return new HtmlReport.Page(title, outcome.guarantee(), facts, command, outcome.history(), outcome.verdict());
     }
 }

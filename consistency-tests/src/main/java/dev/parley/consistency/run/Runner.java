@@ -54,7 +54,12 @@ public record Runner(Path directory, String command) {
             History history = context.history();
             Verdict verdict = context.judge(history).and(DigestMismatchCheck.check(cluster.machines(), plan.faults()));
             return new RunOutcome(
-                    plan, cluster.describe(), history, verdict, Duration.ofNanos(System.nanoTime() - begun));
+                    plan,
+                    cluster.describe(),
+                    context.guarantee(),
+                    history,
+                    verdict,
+                    Duration.ofNanos(System.nanoTime() - begun));
         }
     }
 }

@@ -21,8 +21,12 @@ public interface Steps {
             context.prepare();
             FaultInjector injector = new FaultInjector(context, faults);
             injector.start();
-            context.clients().work(injector::needsClients);
-            injector.stop();
+            try {
+                context.clients().work(injector::needsClients);
+            } finally {
+                // A test's timeout interrupts the run, and later tests may use the same cluster.
+                injector.stop();
+            }
             context.readEveryNode(injector.evidence().and(injector.availability()));
         };
     }

@@ -84,6 +84,10 @@ public final class TestContext implements AutoCloseable {
         return workload.service();
     }
 
+    String guarantee() {
+        return workload.guarantee();
+    }
+
     Recorder recorder() {
         return recorder;
     }

@@ -8,6 +8,7 @@ import dev.parley.consistency.cluster.ClusterException;
 import dev.parley.consistency.cluster.NodeBuild;
 import dev.parley.consistency.history.HistoryEvent;
 import dev.parley.consistency.json.Json;
+import dev.parley.consistency.run.RepeatOptions;
 import dev.parley.consistency.run.RunOutcome;
 import dev.parley.consistency.run.Runner;
 import dev.parley.consistency.run.Scenario;
@@ -84,7 +85,8 @@ public record Soak(
                             started.cluster(),
                             new Rounds(started.round(), times, line -> progress.accept(name + " " + line), directory));
                 });
-        String command = "./parley soak --only " + name + " --rounds " + times + " --seed " + seed;
+        String command = "./parley soak --only " + name + " --rounds " + times + " --seed " + seed
+                + RepeatOptions.ofBuild(build.image(), build.jar());
         try {
             RunOutcome outcome = new Runner(directory, command)
                     .run(scenario, new TestBed(build, directory.resolve("nodes"), false), seed);

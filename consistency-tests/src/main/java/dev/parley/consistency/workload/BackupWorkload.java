@@ -29,6 +29,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * each must hold everything acknowledged before the backup was asked for, and be the store at one revision.
  */
 public final class BackupWorkload implements Workload {
+    static final String GUARANTEE = "a restored backup is a consistent snapshot of one revision";
+
     private static final int SAVED_MAX = 6;
     private static final int RESTORED_MAX = 3;
     private static final int RESTORED_TRIES = 2;
@@ -202,6 +204,16 @@ public final class BackupWorkload implements Workload {
         return unanswered.value().isNull()
                 ? Optional.empty()
                 : Optional.of(Trace.ofValue(prefix + unanswered.key(), unanswered.value(), 0));
+    }
+
+    @Override
+    public String guarantee() {
+        return GUARANTEE;
+    }
+
+    @Override
+    public List<RequiredOperation> requiredOperations() {
+        return List.of(RequiredOperation.named("add", "change"));
     }
 
     @Override

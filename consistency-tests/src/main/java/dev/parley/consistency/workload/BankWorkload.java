@@ -12,6 +12,8 @@ import java.util.stream.IntStream;
 
 /** Transfers between accounts whose total never changes. Finds transactions that are visible or done in part. */
 final class BankWorkload implements Workload {
+    static final String GUARANTEE = "transfers between accounts never change the total";
+
     private static final int ACCOUNTS = 6;
     private static final long OPENING_BALANCE = 100;
 
@@ -93,6 +95,16 @@ final class BankWorkload implements Workload {
     @Override
     public List<Call> lastReads() {
         return List.of(readByList(), readByTransaction());
+    }
+
+    @Override
+    public String guarantee() {
+        return GUARANTEE;
+    }
+
+    @Override
+    public List<RequiredOperation> requiredOperations() {
+        return List.of(RequiredOperation.named("transfer"), RequiredOperation.named("read"));
     }
 
     @Override

@@ -20,6 +20,8 @@ import java.util.stream.IntStream;
  * are lost, shown twice, or in another order on another node.
  */
 public class ChatWorkload implements Workload {
+    static final String GUARANTEE = "all nodes show every message once and in the same order";
+
     private static final int ROOMS = 3;
     private static final Duration QUIET = Duration.ofSeconds(3);
     private static final int READS_MAX = 10;
@@ -101,6 +103,16 @@ public class ChatWorkload implements Workload {
         return rooms().stream()
                 .map(room -> new Call("history", room.name(), Json.NULL, node -> settled(node, room)))
                 .toList();
+    }
+
+    @Override
+    public String guarantee() {
+        return GUARANTEE;
+    }
+
+    @Override
+    public List<RequiredOperation> requiredOperations() {
+        return List.of(RequiredOperation.named("post"), RequiredOperation.named("read"));
     }
 
     @Override

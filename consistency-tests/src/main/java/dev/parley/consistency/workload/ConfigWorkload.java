@@ -21,6 +21,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * The author cannot carry the number, because access control replaces the author with the name of the user.
  */
 public final class ConfigWorkload implements Workload {
+    static final String GUARANTEE =
+            "configuration changes need a majority, and all nodes apply them atomically and in order";
+
     private static final List<String> LAYERS = List.of("_base", "prod", "eu");
     private static final int PATHS_PER_LAYER = 2;
     private static final Map<String, String> JSON = Map.of("Content-Type", "application/json");
@@ -163,6 +166,16 @@ public final class ConfigWorkload implements Workload {
         members.put("path", item.get("path"));
         members.put("value", item.get("value"));
         return Store.object(members);
+    }
+
+    @Override
+    public String guarantee() {
+        return GUARANTEE;
+    }
+
+    @Override
+    public List<RequiredOperation> requiredOperations() {
+        return List.of(RequiredOperation.named("set", "delete", "release"), RequiredOperation.named("read", "layers"));
     }
 
     @Override

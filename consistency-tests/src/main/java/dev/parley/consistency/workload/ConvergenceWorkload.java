@@ -12,6 +12,8 @@ import java.util.function.Function;
 
 /** Writes of every kind. Their result must be the same on every node, which every run compares at its end. */
 final class ConvergenceWorkload implements Workload {
+    static final String GUARANTEE = "all nodes have the same content after writes of every kind";
+
     private static final int KEYS = 300;
 
     private final String prefix;
@@ -48,6 +50,16 @@ final class ConvergenceWorkload implements Workload {
     @Override
     public List<Call> lastReads() {
         return List.of();
+    }
+
+    @Override
+    public String guarantee() {
+        return GUARANTEE;
+    }
+
+    @Override
+    public List<RequiredOperation> requiredOperations() {
+        return List.of(RequiredOperation.named("put", "txn"));
     }
 
     @Override

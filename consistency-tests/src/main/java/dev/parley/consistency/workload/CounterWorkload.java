@@ -19,6 +19,8 @@ import java.util.stream.IntStream;
  * client does it. Finds additions that took effect twice, and answers that were not remembered.
  */
 final class CounterWorkload implements Workload {
+    static final String GUARANTEE = "additions take effect exactly once, even when clients retry them";
+
     private static final int COUNTERS = 4;
     private static final int ATTEMPTS = 4;
 
@@ -96,6 +98,16 @@ final class CounterWorkload implements Workload {
         Json delta = unanswered.value();
         return Optional.of(new Trace(
                 unanswered.key(), sum::equals, Trace.Evidence.AMBIGUOUS, base, version -> Completion.ok(delta)));
+    }
+
+    @Override
+    public String guarantee() {
+        return GUARANTEE;
+    }
+
+    @Override
+    public List<RequiredOperation> requiredOperations() {
+        return List.of(RequiredOperation.named("add"), RequiredOperation.named("read"));
     }
 
     @Override

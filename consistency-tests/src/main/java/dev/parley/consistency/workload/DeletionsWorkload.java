@@ -78,6 +78,16 @@ public final class DeletionsWorkload implements Workload {
     }
 
     @Override
+    public String guarantee() {
+        return "a deleted key never comes back";
+    }
+
+    @Override
+    public List<RequiredOperation> requiredOperations() {
+        return List.of(RequiredOperation.named("write"), RequiredOperation.named("read"));
+    }
+
+    @Override
     public Checker checker() {
         return Checkers.named("register").orElseThrow();
     }

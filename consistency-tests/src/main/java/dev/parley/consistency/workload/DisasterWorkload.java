@@ -21,6 +21,8 @@ import java.util.stream.IntStream;
  * checker can tell on which side of a disaster an operation belongs.
  */
 final class DisasterWorkload implements Workload {
+    static final String GUARANTEE = "sets, watches and locks keep their guarantees when acknowledged writes are lost";
+
     private static final int SETS = 12;
     private static final Duration SESSION = Duration.ofMillis(200);
     private static final int RESTART_ONE_IN = 10;
@@ -121,6 +123,16 @@ final class DisasterWorkload implements Workload {
     @Override
     public List<Call> lastReads() {
         return sets.stream().map(SetWorkload::read).toList();
+    }
+
+    @Override
+    public String guarantee() {
+        return GUARANTEE;
+    }
+
+    @Override
+    public List<RequiredOperation> requiredOperations() {
+        return List.of(RequiredOperation.named("add"), RequiredOperation.named("read"));
     }
 
     @Override

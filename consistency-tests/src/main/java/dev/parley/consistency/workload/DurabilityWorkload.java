@@ -139,6 +139,16 @@ public final class DurabilityWorkload implements Workload {
     }
 
     @Override
+    public String guarantee() {
+        return "no acknowledged write is lost or applied twice";
+    }
+
+    @Override
+    public List<RequiredOperation> requiredOperations() {
+        return List.of(RequiredOperation.named("put"), RequiredOperation.named("get"));
+    }
+
+    @Override
     public Checker checker() {
         return new DurabilityChecker();
     }

@@ -19,6 +19,8 @@ import java.util.stream.IntStream;
  * who leads. Finds two leaders at once, leaders out of order, and accepted writes of former leaders.
  */
 final class ElectionWorkload implements Workload {
+    static final String GUARANTEE = "there is one leader at a time, and clients see leaders in order";
+
     private static final int ELECTIONS = 3;
 
     private final String prefix;
@@ -86,6 +88,16 @@ final class ElectionWorkload implements Workload {
         return IntStream.range(0, ELECTIONS)
                 .mapToObj(number -> leader(prefix + number))
                 .toList();
+    }
+
+    @Override
+    public String guarantee() {
+        return GUARANTEE;
+    }
+
+    @Override
+    public List<RequiredOperation> requiredOperations() {
+        return List.of(RequiredOperation.named("hold"), RequiredOperation.named("leader"));
     }
 
     @Override

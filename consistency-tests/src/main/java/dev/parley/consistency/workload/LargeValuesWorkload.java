@@ -16,6 +16,8 @@ import java.util.stream.IntStream;
  * finds stale reads, and values that were truncated or mixed up.
  */
 final class LargeValuesWorkload implements Workload {
+    static final String GUARANTEE = "values of up to 512 KiB stay intact and are linearizable";
+
     private static final int KEYS = 2;
 
     /** The pauses keep a run of a minute within the small disks of the fault {@code disk-full}. */
@@ -68,6 +70,16 @@ final class LargeValuesWorkload implements Workload {
     @Override
     public List<Call> lastReads() {
         return IntStream.range(0, KEYS).mapToObj(key -> read(prefix + key)).toList();
+    }
+
+    @Override
+    public String guarantee() {
+        return GUARANTEE;
+    }
+
+    @Override
+    public List<RequiredOperation> requiredOperations() {
+        return List.of(RequiredOperation.named("write"), RequiredOperation.named("read"));
     }
 
     @Override

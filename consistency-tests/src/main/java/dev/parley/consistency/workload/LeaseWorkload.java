@@ -15,6 +15,8 @@ import java.util.concurrent.locks.LockSupport;
  * live has passed since a successful renewal was sent.
  */
 final class LeaseWorkload implements Workload {
+    static final String GUARANTEE = "keys live exactly as long as their lease";
+
     private static final long TTL_NANOS = 2_000_000_000L;
 
     private final String prefix;
@@ -67,6 +69,16 @@ final class LeaseWorkload implements Workload {
     @Override
     public List<Call> lastReads() {
         return List.of();
+    }
+
+    @Override
+    public String guarantee() {
+        return GUARANTEE;
+    }
+
+    @Override
+    public List<RequiredOperation> requiredOperations() {
+        return List.of(RequiredOperation.named("live"));
     }
 
     @Override

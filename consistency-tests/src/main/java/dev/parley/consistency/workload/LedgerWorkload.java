@@ -17,6 +17,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * that are not in the tree whose root the node shows.
  */
 final class LedgerWorkload implements Workload {
+    static final String GUARANTEE = "ledger entries have no gaps, never change, and have valid proofs";
+
     private static final int LEDGERS_READ_AT_THE_END = 10;
 
     private final KeyChoice ledgers;
@@ -122,6 +124,16 @@ final class LedgerWorkload implements Workload {
             calls.add(prove(name(ledger), Long.MAX_VALUE));
         }
         return calls;
+    }
+
+    @Override
+    public String guarantee() {
+        return GUARANTEE;
+    }
+
+    @Override
+    public List<RequiredOperation> requiredOperations() {
+        return List.of(RequiredOperation.named("append"), RequiredOperation.named("read", "prove"));
     }
 
     @Override

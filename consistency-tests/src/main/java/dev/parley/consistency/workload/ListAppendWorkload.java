@@ -15,6 +15,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Transactions that read lists and append to them, over several keys. Finds partial transactions, lost updates, and appends that took effect twice. */
 final class ListAppendWorkload implements Workload {
+    static final String GUARANTEE = "transactions over several lists are strictly serializable";
+
     private static final int STEPS_MAX = 4;
     private static final int LAST_KEYS = 20;
 
@@ -120,6 +122,20 @@ final class ListAppendWorkload implements Workload {
                         Trace.Evidence.KEPT,
                         unanswered.fields().get("conditions").get(key(step)).asLong(0),
                         version -> Completion.ok(results)));
+    }
+
+    @Override
+    public String guarantee() {
+        return GUARANTEE;
+    }
+
+    @Override
+    public List<RequiredOperation> requiredOperations() {
+        return List.of(
+                new RequiredOperation("txn that appends", (call, completion) -> call.value().items().stream()
+                        .anyMatch(ListAppendWorkload::appends)),
+                new RequiredOperation("txn that reads", (call, completion) -> !call.value().items().stream()
+                        .allMatch(ListAppendWorkload::appends)));
     }
 
     @Override

@@ -16,6 +16,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * Finds elements that such a client overwrites.
  */
 final class LockSetWorkload implements Workload {
+    static final String GUARANTEE = "no element is lost in a set that clients change under a lock";
+
     private static final int SETS_READ_AT_THE_END = 10;
 
     private final KeyChoice sets;
@@ -64,6 +66,16 @@ final class LockSetWorkload implements Workload {
         return sets.used(SETS_READ_AT_THE_END).stream()
                 .map(LockSetWorkload::read)
                 .toList();
+    }
+
+    @Override
+    public String guarantee() {
+        return GUARANTEE;
+    }
+
+    @Override
+    public List<RequiredOperation> requiredOperations() {
+        return List.of(RequiredOperation.named("add"), RequiredOperation.named("read"));
     }
 
     @Override

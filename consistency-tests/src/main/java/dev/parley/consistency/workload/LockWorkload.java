@@ -17,6 +17,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * writes of former holders, and locks that two clients hold at once.
  */
 final class LockWorkload implements Workload {
+    static final String GUARANTEE = "writes from a previous holder of a lock are rejected";
+
     private static final int LOCKS = 3;
 
     private final String prefix;
@@ -59,6 +61,16 @@ final class LockWorkload implements Workload {
     @Override
     public List<Call> lastReads() {
         return List.of();
+    }
+
+    @Override
+    public String guarantee() {
+        return GUARANTEE;
+    }
+
+    @Override
+    public List<RequiredOperation> requiredOperations() {
+        return List.of(RequiredOperation.named("hold"));
     }
 
     @Override

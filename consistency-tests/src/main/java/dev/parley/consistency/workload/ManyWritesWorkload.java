@@ -39,6 +39,16 @@ public final class ManyWritesWorkload implements Workload {
     }
 
     @Override
+    public String guarantee() {
+        return "no acknowledged write is lost";
+    }
+
+    @Override
+    public List<RequiredOperation> requiredOperations() {
+        return List.of(RequiredOperation.named("add"));
+    }
+
+    @Override
     public Checker checker() {
         return Checkers.named("set-full").orElseThrow();
     }

@@ -24,6 +24,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * know all nodes and fail over by themselves. Each node is the first endpoint of one watcher of each kind.
  */
 final class RealClientsWorkload implements Workload {
+    static final String GUARANTEE = "the command line and the Java client hold locks and miss no change";
+
     private static final int KEYS = 5;
     private static final int EXIT_UNAVAILABLE = 69;
     private static final Duration SHORT_HOLD = Duration.ofSeconds(2);
@@ -178,6 +180,16 @@ final class RealClientsWorkload implements Workload {
                         || watcher.output().stream()
                                 .anyMatch(line -> line.get("mod_revision").asLong(0) >= revision),
                 CAUGHT_UP_WITHIN);
+    }
+
+    @Override
+    public String guarantee() {
+        return GUARANTEE;
+    }
+
+    @Override
+    public List<RequiredOperation> requiredOperations() {
+        return List.of(RequiredOperation.named("write"));
     }
 
     @Override

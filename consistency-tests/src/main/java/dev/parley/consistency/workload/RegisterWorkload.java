@@ -8,6 +8,8 @@ import java.util.Random;
 
 /** Reads, writes and compare-and-sets of small numbers on many keys. Finds stale reads and lost updates. */
 final class RegisterWorkload implements Workload {
+    static final String GUARANTEE = "reads, writes and compare-and-sets of single keys are linearizable";
+
     private static final int VALUES = 5;
     private static final int LAST_KEYS = 20;
 
@@ -49,6 +51,16 @@ final class RegisterWorkload implements Workload {
     @Override
     public List<Call> lastReads() {
         return keys.used(LAST_KEYS).stream().map(RegisterWorkload::read).toList();
+    }
+
+    @Override
+    public String guarantee() {
+        return GUARANTEE;
+    }
+
+    @Override
+    public List<RequiredOperation> requiredOperations() {
+        return List.of(RequiredOperation.named("write", "cas"), RequiredOperation.named("read"));
     }
 
     @Override

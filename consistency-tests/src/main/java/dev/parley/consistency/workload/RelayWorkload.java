@@ -84,6 +84,16 @@ public final class RelayWorkload implements Workload {
     }
 
     @Override
+    public String guarantee() {
+        return "a read through any node sees every write that was acknowledged before it";
+    }
+
+    @Override
+    public List<RequiredOperation> requiredOperations() {
+        return List.of(RequiredOperation.named("write"), RequiredOperation.named("read"));
+    }
+
+    @Override
     public Checker checker() {
         return Checkers.named("register").orElseThrow();
     }

@@ -21,6 +21,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * {@link FleetTrial}s.
  */
 final class RolloutWorkload implements Workload {
+    static final String GUARANTEE =
+            "each client sees the value for its stage, and a stage passes only with healthy canaries";
+
     private static final int PATHS = 4;
     private static final int FIRST_TRIAL_CLIENT = 4;
     private static final List<CanaryTrial.Script> SCRIPTS = List.of(CanaryTrial.Script.values());
@@ -178,6 +181,16 @@ final class RolloutWorkload implements Workload {
             members.put(name, item.get(name));
         }
         return new Json.Obj(members);
+    }
+
+    @Override
+    public String guarantee() {
+        return GUARANTEE;
+    }
+
+    @Override
+    public List<RequiredOperation> requiredOperations() {
+        return List.of(RequiredOperation.named("set", "rollout"), RequiredOperation.named("read"));
     }
 
     @Override

@@ -28,6 +28,10 @@ import java.util.function.IntFunction;
  * the history.
  */
 final class ServiceWorkload implements Workload {
+    static final String CALLBACK_GUARANTEE =
+            "a replaced worker of a service cannot write, and exactly one remains after recovery";
+
+    static final String CRON_GUARANTEE = "a scheduled job runs no tick twice, and continues after recovery";
 
     /** Enough that every node and every worker is likely to have one. */
     private static final int PROCESSES = 6;
@@ -37,12 +41,16 @@ final class ServiceWorkload implements Workload {
     /** The cluster may wait 30 s before it tries a failed process again, and that attempt can fail on a busy machine. */
     private static final Duration RECOVERED_WITHIN = Duration.ofSeconds(90);
 
+    private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(200);
+
     private final String kind;
     private final Map<String, Map<String, Json>> argumentsByName = new LinkedHashMap<>();
     private final Map<String, Json> results = new HashMap<>();
     private final Map<Machine, Integer> earlierExits = new LinkedHashMap<>();
     private Optional<WorkerPool> service = Optional.empty();
     private Optional<NodeClient> registrar = Optional.empty();
+    private long sampledNanos = System.nanoTime();
+    private long sampledRevision;
 
     private ServiceWorkload(String prefix, String kind, IntFunction<Map<String, Json>> arguments) {
         this.kind = kind;
@@ -186,6 +194,31 @@ final class ServiceWorkload implements Workload {
                         .map(code -> Json.of(code.longValue()))
                         .toList())));
         return Completion.ok(Store.object(codes));
+    }
+
+    @Override
+    public String guarantee() {
+        return kind.equals("cron") ? CRON_GUARANTEE : CALLBACK_GUARANTEE;
+    }
+
+    @Override
+    public List<RequiredOperation> requiredOperations() {
+        return List.of(
+                new RequiredOperation("write of a worker", (call, completion) -> haveWorkersAdvanced()),
+                RequiredOperation.named("owner"));
+    }
+
+    /** Whether a worker has written since the last sample. Samples are spaced, because each one reads the workers' records. */
+    private synchronized boolean haveWorkersAdvanced() {
+        if (System.nanoTime() - sampledNanos < SAMPLE_INTERVAL.toNanos()) {
+            return false;
+        }
+        long before = sampledRevision;
+        service.orElseThrow()
+                .workers()
+                .forEach(worker -> sampledRevision = Math.max(sampledRevision, worker.lastRevision()));
+        sampledNanos = System.nanoTime();
+        return sampledRevision > before;
     }
 
     @Override

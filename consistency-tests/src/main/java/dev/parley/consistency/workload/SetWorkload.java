@@ -12,6 +12,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Unique elements, each a key of its own, which are read by lists. Finds acknowledged writes that are lost, and stale lists. */
 final class SetWorkload implements Workload {
+    static final String GUARANTEE = "no acknowledged element of a set is lost, and no list is stale";
+
     private static final int SETS_READ_AT_THE_END = 10;
 
     private final KeyChoice sets;
@@ -53,6 +55,16 @@ final class SetWorkload implements Workload {
     public Optional<Trace> trace(HistoryEvent unanswered) {
         Json element = unanswered.value();
         return Optional.of(Trace.ofValue(unanswered.key() + "/" + element.text(), element, 0));
+    }
+
+    @Override
+    public String guarantee() {
+        return GUARANTEE;
+    }
+
+    @Override
+    public List<RequiredOperation> requiredOperations() {
+        return List.of(RequiredOperation.named("add"), RequiredOperation.named("read"));
     }
 
     @Override

@@ -20,6 +20,8 @@ import java.util.stream.IntStream;
  * to 1.5 s later. Finds two instances whose writes are accepted at once, instances shown out of order, and singletons that do not run again.
  */
 final class SingletonWorkload implements Workload {
+    static final String GUARANTEE = "each singleton has at most one instance at a time, and is running at the end";
+
     private static final int SINGLETONS = 4;
     private static final Duration INTERVAL = Duration.ofMillis(100);
     private static final Duration BACK_WITHIN = Duration.ofSeconds(60);
@@ -111,6 +113,21 @@ final class SingletonWorkload implements Workload {
         return names().stream()
                 .map(name -> new Call("beats", name, Json.NULL, node -> beats(node, name)))
                 .toList();
+    }
+
+    @Override
+    public String guarantee() {
+        return GUARANTEE;
+    }
+
+    @Override
+    public List<RequiredOperation> requiredOperations() {
+        return List.of(
+                new RequiredOperation(
+                        "fenced write",
+                        (call, completion) ->
+                                !completion.value().get("deeds").items().isEmpty()),
+                RequiredOperation.named("owner"));
     }
 
     @Override

@@ -9,6 +9,8 @@ import java.util.Random;
 
 /** Takes the revisions of writes as ids. No two writes may ever have the same one. */
 final class UniqueIdsWorkload implements Workload {
+    static final String GUARANTEE = "no two writes get the same revision";
+
     private final String prefix;
 
     UniqueIdsWorkload(String prefix) {
@@ -32,6 +34,16 @@ final class UniqueIdsWorkload implements Workload {
     @Override
     public List<Call> lastReads() {
         return List.of(generate(prefix + "last"));
+    }
+
+    @Override
+    public String guarantee() {
+        return GUARANTEE;
+    }
+
+    @Override
+    public List<RequiredOperation> requiredOperations() {
+        return List.of(RequiredOperation.named("generate"));
     }
 
     @Override

@@ -12,6 +12,9 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** As the workload {@code register}, with unique values and with the version and revision of every answer. Finds wrong revisions as well. */
 final class VersionedRegisterWorkload implements Workload {
+    static final String GUARANTEE =
+            "single keys are linearizable, including the version and revision of every response";
+
     private static final int LAST_KEYS = 20;
 
     private final KeyChoice keys;
@@ -65,6 +68,16 @@ final class VersionedRegisterWorkload implements Workload {
     public Optional<Trace> trace(HistoryEvent unanswered) {
         long base = unanswered.fields().get("condition").asLong(0);
         return Optional.of(Trace.ofValue(unanswered.key(), unanswered.value(), base));
+    }
+
+    @Override
+    public String guarantee() {
+        return GUARANTEE;
+    }
+
+    @Override
+    public List<RequiredOperation> requiredOperations() {
+        return List.of(RequiredOperation.named("write"), RequiredOperation.named("read"));
     }
 
     @Override

@@ -25,6 +25,8 @@ import java.util.function.Function;
  * Clients also read one key, two keys in a transaction, or the whole prefix, and record the revision that the response names.
  */
 final class WatchWorkload implements Workload {
+    static final String GUARANTEE = "watchers get every event once and in order, and reads match their revision";
+
     private static final int KEYS = 12;
     private static final int WATCHERS = 3;
     private static final Duration SESSION = Duration.ofMillis(700);
@@ -178,6 +180,16 @@ final class WatchWorkload implements Workload {
     @Override
     public List<Call> lastReads() {
         return List.of(log(1));
+    }
+
+    @Override
+    public String guarantee() {
+        return GUARANTEE;
+    }
+
+    @Override
+    public List<RequiredOperation> requiredOperations() {
+        return List.of(RequiredOperation.named("write"), RequiredOperation.named("get", "get-all", "list"));
     }
 
     @Override

@@ -44,6 +44,16 @@ public interface Workload extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** Says what the checker verifies, as a clause for the report. */
+    default String guarantee() {
+        return "the history satisfies the workload's checker";
+    }
+
+    /** Returns the workload's writes and reads. A run waits for them after each recovery, so they must be frequent in a healthy cluster. */
+    default List<RequiredOperation> requiredOperations() {
+        return List.of(new RequiredOperation("any operation", (call, completion) -> true));
+    }
+
     /** Returns the judge of the history. */
     Checker checker();
 

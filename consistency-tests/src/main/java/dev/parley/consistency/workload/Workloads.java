@@ -55,84 +55,31 @@ public final class Workloads {
     private static final Map<String, Entry> ENTRIES = new LinkedHashMap<>();
 
     static {
-        add(
-                "register",
-                "reads, writes and compare-and-sets of single keys are linearizable",
-                Reach.TOGETHER,
-                RegisterWorkload::new);
-        add(
-                "versioned-register",
-                "like register, but also checks the version and revision of every response",
-                Reach.TOGETHER,
-                VersionedRegisterWorkload::new);
-        add("set", "no acknowledged element of a set is lost, and no list is stale", Reach.TOGETHER, SetWorkload::new);
-        add(
-                "list-append",
-                "transactions over several lists are strictly serializable",
-                Reach.TOGETHER,
-                ListAppendWorkload::new);
-        add("bank", "transfers between accounts never change the total", Reach.TOGETHER, BankWorkload::new);
-        add("counter", "additions take effect exactly once, even when clients retry them", CounterWorkload::new);
-        add("unique-ids", "no two writes get the same revision", Reach.TOGETHER, UniqueIdsWorkload::new);
-        add(
-                "convergence",
-                "all nodes have the same content after writes of every kind",
-                Reach.TOGETHER,
-                ConvergenceWorkload::new);
+        add("register", RegisterWorkload.GUARANTEE, Reach.TOGETHER, RegisterWorkload::new);
+        add("versioned-register", VersionedRegisterWorkload.GUARANTEE, Reach.TOGETHER, VersionedRegisterWorkload::new);
+        add("set", SetWorkload.GUARANTEE, Reach.TOGETHER, SetWorkload::new);
+        add("list-append", ListAppendWorkload.GUARANTEE, Reach.TOGETHER, ListAppendWorkload::new);
+        add("bank", BankWorkload.GUARANTEE, Reach.TOGETHER, BankWorkload::new);
+        add("counter", CounterWorkload.GUARANTEE, CounterWorkload::new);
+        add("unique-ids", UniqueIdsWorkload.GUARANTEE, Reach.TOGETHER, UniqueIdsWorkload::new);
+        add("convergence", ConvergenceWorkload.GUARANTEE, Reach.TOGETHER, ConvergenceWorkload::new);
         // The locks of one API are unknown to the other.
-        add("lock", "writes from a previous holder of a lock are rejected", Reach.EITHER, LockWorkload::new);
-        add(
-                "lock-set",
-                "no element is lost in a set that clients change under a lock",
-                Reach.EITHER,
-                LockSetWorkload::new);
-        add("election", "there is one leader at a time, and clients see leaders in order", ElectionWorkload::new);
-        add(
-                "singleton",
-                "each singleton has at most one instance at a time, and is running at the end",
-                SingletonWorkload::new);
-        add("lease", "keys live exactly as long as their lease", Reach.TOGETHER, LeaseWorkload::new);
-        add("ledger", "ledger entries have no gaps, never change, and have valid proofs", LedgerWorkload::new);
-        add(
-                "watch",
-                "watchers get every event once and in order, and reads match their revision",
-                Reach.TOGETHER,
-                WatchWorkload::new);
-        add("chat", "all nodes show every message once and in the same order", ChatWorkload::new);
-        add(
-                "config",
-                "configuration changes need a majority, and all nodes apply them atomically and in order",
-                ConfigWorkload::new);
-        add(
-                "rollout",
-                "each client sees the value for its stage, and a stage passes only with healthy canaries",
-                RolloutWorkload::new);
-        ENTRIES.put(
-                "backup",
-                new Entry(
-                        "a restored backup is a consistent snapshot of one revision",
-                        Reach.PARLEY,
-                        BackupWorkload::restoring));
-        ENTRIES.put(
-                "real-clients",
-                new Entry(
-                        "the command line and the Java client hold locks and miss no change",
-                        Reach.PARLEY,
-                        RealClientsWorkload::new));
-        add(
-                "large-values",
-                "values of up to 512 KiB stay intact and are linearizable",
-                Reach.TOGETHER,
-                LargeValuesWorkload::new);
-        add(
-                DISASTER,
-                "sets, watches and locks keep their guarantees when acknowledged writes are lost",
-                DisasterWorkload::new);
-        add(
-                "callback",
-                "a replaced worker of a service cannot write, and exactly one remains after recovery",
-                ServiceWorkload::callback);
-        add("cron", "a scheduled job runs no tick twice, and continues after recovery", ServiceWorkload::cron);
+        add("lock", LockWorkload.GUARANTEE, Reach.EITHER, LockWorkload::new);
+        add("lock-set", LockSetWorkload.GUARANTEE, Reach.EITHER, LockSetWorkload::new);
+        add("election", ElectionWorkload.GUARANTEE, ElectionWorkload::new);
+        add("singleton", SingletonWorkload.GUARANTEE, SingletonWorkload::new);
+        add("lease", LeaseWorkload.GUARANTEE, Reach.TOGETHER, LeaseWorkload::new);
+        add("ledger", LedgerWorkload.GUARANTEE, LedgerWorkload::new);
+        add("watch", WatchWorkload.GUARANTEE, Reach.TOGETHER, WatchWorkload::new);
+        add("chat", ChatWorkload.GUARANTEE, ChatWorkload::new);
+        add("config", ConfigWorkload.GUARANTEE, ConfigWorkload::new);
+        add("rollout", RolloutWorkload.GUARANTEE, RolloutWorkload::new);
+        ENTRIES.put("backup", new Entry(BackupWorkload.GUARANTEE, Reach.PARLEY, BackupWorkload::restoring));
+        ENTRIES.put("real-clients", new Entry(RealClientsWorkload.GUARANTEE, Reach.PARLEY, RealClientsWorkload::new));
+        add("large-values", LargeValuesWorkload.GUARANTEE, Reach.TOGETHER, LargeValuesWorkload::new);
+        add(DISASTER, DisasterWorkload.GUARANTEE, DisasterWorkload::new);
+        add("callback", ServiceWorkload.CALLBACK_GUARANTEE, ServiceWorkload::callback);
+        add("cron", ServiceWorkload.CRON_GUARANTEE, ServiceWorkload::cron);
     }
 
     private Workloads() {}
@@ -162,6 +109,7 @@ public final class Workloads {
 
     private static Entry entry(String name) {
         return Optional.ofNullable(ENTRIES.get(name))
-                .orElseThrow(() -> new IllegalArgumentException("unknown workload " + name));
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "unknown workload " + name + "; known: " + String.join(", ", ENTRIES.keySet())));
     }
 }

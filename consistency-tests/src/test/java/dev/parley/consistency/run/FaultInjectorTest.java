@@ -1,7 +1,6 @@
 package dev.parley.consistency.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.consistency.checker.Finding;
 import dev.parley.consistency.checker.Validity;
@@ -12,7 +11,6 @@ import dev.parley.consistency.cluster.ClusterException;
 import dev.parley.consistency.cluster.Polling;
 import dev.parley.consistency.fault.Fault;
 import dev.parley.consistency.fault.FaultJournal;
-import dev.parley.consistency.fault.Faults;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -60,12 +58,6 @@ class FaultInjectorTest {
         }
     }
 
-    @Test
-    void bothDisastersKeepTheClientsWorking() {
-        assertTrue(Faults.named("old-copy").orElseThrow().needsClients());
-        assertTrue(Faults.named("lost-majority").orElseThrow().needsClients());
-    }
-
     private static Verdict runTwice(SlowRestart restart) throws InterruptedException {
         try (var store = new StubStore(1, StubStore.Bug.NONE)) {
             store.reportReadyWhen(restart::probe);
@@ -94,11 +86,6 @@ class FaultInjectorTest {
         @Override
         public void attach(FaultJournal journal) {
             this.journal = journal;
-        }
-
-        @Override
-        public boolean needsClients() {
-            return true;
         }
 
         @Override
