@@ -97,6 +97,8 @@ def table(repetitions: bool) -> list[Step]:
                      ".ci/released-jar")),
         Step("company", TRIAL, "trials", "a", 15, f"{SHORT_LIVED} {PROGRAM} .ci/trials/company/try", needs=("program",),
              inputs=(*SIGN_IN, *packages("coordination.outgoing", "coordination.hook", "coordination.tls", "http.node.prometheus"))),
+        Step("testcontainers", TRIAL, "trials", "a", 20, ".ci/trials/testcontainers/try", needs=("images", "jars"),
+             inputs=("consistency-tests/pom.xml", "docs/guides/testcontainers.md", "http/client/*", *packages("consistency"))),
         Step("compose", TRIAL, "trials", "b", 25, f"{SHORT_LIVED} .ci/trials/compose/try", needs=("images",),
              inputs=(*IMAGE_FILES, "docker/compose*", *packages("http.node.ensemble"))),
         Step("clients", TRIAL, "trials", "b", 20, f"{SHORT_LIVED} {PROGRAM} .ci/trials/clients/try", needs=("program",),

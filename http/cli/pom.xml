@@ -302,6 +302,22 @@
     <!-- The files of a release, including the packages for machines without Java: ./mvnw package -Pdist -DskipTests -->
     <profile>
       <id>dist</id>
+      <dependencies>
+        <!-- The archive contains the test library, which Maven would otherwise build after this module. -->
+        <dependency>
+          <groupId>dev.parley</groupId>
+          <artifactId>parley-consistency</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
       <build>
         <plugins>
           <!-- Lists the libraries in parley.jar. The script below adds the Java runtime of the packages. -->

@@ -60,6 +60,7 @@ public final class Docker implements Cluster {
     private final Path directory;
     private final Network network;
     private final boolean smallDisks;
+    private final boolean hostDisks;
     private final List<DockerMachine> machines = new ArrayList<>();
     private final List<DockerMachine> servers = new ArrayList<>();
     private final List<DockerMachine> guests = new ArrayList<>();
@@ -109,6 +110,19 @@ public final class Docker implements Cluster {
 
     /** Starts the containers. Their data go to {@code directory}, which is created. They are also removed when this process is terminated. */
     public Docker(Kind kind, Path directory) {
+        this(kind, directory, true);
+    }
+
+    /** Starts nodes that keep their data in Docker's volumes. Such a cluster needs no root, but its disks cannot be damaged. */
+    public static Docker withVolumes(String image, int nodes, Map<String, String> environment) {
+        Map<String, String> settings = new HashMap<>(environment);
+        settings.putIfAbsent("PARLEY_LOGGING_FILE", "-");
+        var kind = new Kind(image, nodes, 0, settings, false, false, false, Optional.empty());
+        return new Docker(kind, Directories.temporary("parley-cluster"), false);
+    }
+
+    private Docker(Kind kind, Path directory, boolean hostDisks) {
+        this.hostDisks = hostDisks;
         this.directory = directory.toAbsolutePath();
         this.kind = kind;
         this.smallDisks = kind.smallDisks();
@@ -224,7 +238,10 @@ public final class Docker implements Cluster {
                 "PARLEY_JAVA_OPTIONS",
                 "-Xmx320m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining");
         settings.putAll(place);
-        List<Bind> binds = new ArrayList<>(List.of(new Bind(disk.toString(), new Volume(DATA_DIRECTORY))));
+        List<Bind> binds = new ArrayList<>();
+        if (hostDisks) {
+            binds.add(new Bind(disk.toString(), new Volume(DATA_DIRECTORY)));
+        }
         kind.overlay()
                 .ifPresent(overlay -> binds.add(new Bind(overlay.toString(), new Volume(OVERLAY), AccessMode.ro)));
         security.ifPresent(secure -> {
@@ -296,7 +313,9 @@ public final class Docker implements Cluster {
             Shell.run(List.of("mkfs.ext4", "-q", "-F", "-m", "0", image.toString()));
             Shell.run(List.of("mount", "-o", "loop", image.toString(), disk.toString()));
         }
-        Shell.run(List.of("chown", USER + ":" + USER, disk.toString()));
+        if (hostDisks) {
+            Shell.run(List.of("chown", USER + ":" + USER, disk.toString()));
+        }
         return disk;
     }
 
@@ -343,8 +362,11 @@ public final class Docker implements Cluster {
 
     @Override
     public Set<Ability> abilities() {
-        Set<Ability> abilities = EnumSet.of(Ability.PROCESS, Ability.NETWORK, Ability.DISK, Ability.MEMBERSHIP);
-        if (servers.isEmpty() && machines.size() > 1) {
+        Set<Ability> abilities = EnumSet.of(Ability.PROCESS, Ability.NETWORK, Ability.MEMBERSHIP);
+        if (hostDisks) {
+            abilities.add(Ability.DISK);
+        }
+        if (hostDisks && servers.isEmpty() && machines.size() > 1) {
             abilities.add(Ability.VOTERS);
         }
         if (smallDisks) {

@@ -1,7 +1,5 @@
 package dev.parley.consistency.junit;
 
-import dev.parley.consistency.checker.Finding;
-import dev.parley.consistency.checker.Validity;
 import dev.parley.consistency.checker.Verdict;
 import dev.parley.consistency.cluster.Endpoints;
 import dev.parley.consistency.run.Plan;
@@ -10,6 +8,7 @@ import dev.parley.consistency.run.Runner;
 import dev.parley.consistency.run.Steps;
 import dev.parley.consistency.workload.Workload;
 import dev.parley.consistency.workload.Workloads;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,7 +16,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -87,7 +85,7 @@ public final class ConsistencyExtension implements BeforeEachCallback, AfterEach
         tested = ended;
         run = outcome;
         var plan = new Plan(
-                workload, List.of(), Duration.ZERO, CLIENTS, OPERATIONS_A_SECOND, System.nanoTime(), ANSWERS_WITHIN);
+                workload, List.of(), Duration.ZERO, CLIENTS, OPERATIONS_A_SECOND, JUnitRuns.seed(), ANSWERS_WITHIN);
         Thread.ofVirtual().name("consistency-" + workload).start(() -> {
             try {
                 outcome.complete(Runner.execute(new Endpoints(endpoints), plan, this::make, until(ended)));
@@ -114,10 +112,14 @@ public final class ConsistencyExtension implements BeforeEachCallback, AfterEach
 
     void judge() {
         tested.countDown();
-        Verdict verdict = run.join().verdict();
-        if (verdict.answer() != Validity.VALID) {
-            throw new AssertionError("the verdict is " + verdict.answer() + " for the workload " + workload + ": "
-                    + verdict.findings().stream().map(Finding::sentence).collect(Collectors.joining("; ")));
+        RunOutcome outcome = run.join();
+        String report;
+        try {
+            report = JUnitRuns.writeReport(outcome, new Endpoints(endpoints)).toString();
+        } catch (UncheckedIOException notWritten) {
+            // A test in a read-only directory still gets its verdict.
+            report = "not written, because of " + notWritten.getCause();
         }
+        JUnitRuns.assertValid(outcome, report);
     }
 }

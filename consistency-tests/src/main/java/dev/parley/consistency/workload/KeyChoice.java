@@ -6,25 +6,25 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Chooses keys so that few are in use at any time, and each gets a bounded number of operations, because long histories of one key are costly to judge. */
-final class KeyChoice {
+public final class KeyChoice {
     private final String prefix;
     private final int inUse;
     private final int operationsPerKey;
     private final AtomicLong handedOut = new AtomicLong();
 
-    KeyChoice(String prefix, int inUse, int operationsPerKey) {
+    public KeyChoice(String prefix, int inUse, int operationsPerKey) {
         this.prefix = prefix;
         this.inUse = inUse;
         this.operationsPerKey = operationsPerKey;
     }
 
-    String next(Random random) {
+    public String next(Random random) {
         long generation = handedOut.getAndIncrement() / ((long) inUse * operationsPerKey);
         return name(generation * inUse + random.nextInt(inUse));
     }
 
     /** Returns the keys that may have been used, the newest first, at most {@code limit}. */
-    List<String> used(int limit) {
+    public List<String> used(int limit) {
         long generations = handedOut.get() == 0 ? 0 : (handedOut.get() - 1) / ((long) inUse * operationsPerKey) + 1;
         List<String> names = new ArrayList<>();
         for (long i = generations * inUse - 1; i >= 0 && names.size() < limit; i--) {
