@@ -1,4 +1,11 @@
-/** Tells others what happened: listeners in this process, and whoever gave an address. */
+/**
+ * Tells others what happened: listeners in this process, and whoever gave an address.
+ *
+ * <p><b>A notification</b> about the configuration begins in {@code ConfigEvents}, which records in the event which
+ * hooks it concerns. Hooks, permissions and protections all ask {@code ProfilePaths} whether a path belongs to an
+ * environment. {@code HookDelivery} posts the event with its sentence from {@code EventSentences}, and appends the
+ * result of the call to the log.
+ */
 @NullMarked
 package dev.parley.coordination.hook;
 

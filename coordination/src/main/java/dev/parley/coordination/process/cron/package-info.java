@@ -1,4 +1,10 @@
-/** Work at times that a cron expression names: which ticks are due, who has claimed them, what became of them. */
+/**
+ * Work at times that a cron expression names: which ticks are due, who has claimed them, what became of them.
+ *
+ * <p><b>A run of a cron job</b> is claimed in the log by {@code Cron}. {@code JobHandler} records its end, the job's
+ * status and any event in one step. {@code ProcessStatus} derives the warning that the API, the metrics, {@code doctor}
+ * and the console show.
+ */
 @NullMarked
 package dev.parley.coordination.process.cron;
 

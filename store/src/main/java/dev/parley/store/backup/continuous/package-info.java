@@ -3,6 +3,10 @@
  *
  * <p>The directory holds two kinds of pieces: full backups, and segments with the log entries that follow them. The state machine is
  * deterministic, so replaying entries on a full backup gives exactly the state that the cluster had. A catalog names all pieces.
+ *
+ * <p><b>A continuous backup</b> fetches recent log entries from a node's {@code LogTail}, and {@code BackupWriter}
+ * stores them next to the full backups. To restore, {@code LogReplay} applies the entries with the same state machine
+ * that the nodes use.
  */
 @NullMarked
 package dev.parley.store.backup.continuous;

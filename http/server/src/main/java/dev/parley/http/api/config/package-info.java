@@ -1,4 +1,17 @@
-/** The configuration: proposals and the votes on them, releases, schemas, and who runs what. */
+/**
+ * The configuration: proposals and the votes on them, releases, schemas, and who runs what.
+ *
+ * <p><b>A service's configuration</b> consists of layers. It is read by {@code ApplicationReads}, which checks
+ * permissions layer by layer and decrypts secret values with {@code SealingKeys}. {@code MergedConfig} merges the
+ * layers; it is a pure function that {@code parley run} uses too. The long polls of a service's instances need no
+ * threads. They share one wait for changes through {@code SharedWaits}, and one merged result through
+ * {@code MergeCache}. The command line and the console parse configuration files, and {@code ConsoleUploadBrowserTest}
+ * checks that they agree. {@code ConfigArchive} keeps old versions of the configuration beyond compaction. See also
+ * {@code docs/reference/layers.md} and {@code docs/reference/secrets.md}.
+ *
+ * <p><b>The schema of a whole service</b> is checked by {@code ApplicationCheck} on the node that proposes a change.
+ * {@code ApplicationSchemas} makes every node refuse the proposal if a checked layer changes before the commit.
+ */
 @NullMarked
 package dev.parley.http.api.config;
 

@@ -1,4 +1,12 @@
-/** Watches: one feed for each kind of thing that can be watched, sent as a stream, over a socket or as a long poll. */
+/**
+ * Watches: one feed for each kind of thing that can be watched, sent as a stream, over a socket or as a long poll.
+ *
+ * <p><b>A watch</b> begins in {@code WatchResource}. While there are no changes to deliver, {@code Watcher} is
+ * registered with {@code ChangeHub} and uses no thread. Long polls, locks, elections and processes wait for changes
+ * through the same hub. {@code WatchStream} reads revisions only as fast as the client receives them, so no events are
+ * queued. The hub keeps its waits in an interval tree, so a write touches only those that match. In etcd's API,
+ * {@code OpenWatches} reads a revision once for the watches of a stream that have the same range and position.
+ */
 @NullMarked
 package dev.parley.http.api.watch;
 
