@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -33,6 +34,8 @@ public record AuditQuery(
     private static final Pattern NUMBERED = Pattern.compile("(?i)(review|roll-out) \\d+");
 
     private static final Pattern SHORTENED_LIST = Pattern.compile(" and \\d+ more");
+    private static final Pattern SHORTENED_EVENT = Pattern.compile(" and \\d+ other path");
+    private static final Pattern VALUES_OF_SERVICE = Pattern.compile("\\d values of (\\S+)(?: in (\\S+))? \\(([^)]*)");
     private static final Pattern PERMISSION_FOR_PREFIX = Pattern.compile("\\w+ (\\w+ .*)\\*");
 
     enum Match {
@@ -70,14 +73,32 @@ public record AuditQuery(
                 && user.map(line.path("user").asText()::equals).orElse(true);
     }
 
-    /** Versions up to 1.1 kept only ten objects. A request that fails, often at its first path, may have the others only in its sentence. */
-    private static boolean omitsNames(JsonNode line) {
+    private boolean omitsNames(JsonNode line) {
+        String sentence = line.path("sentence").asText();
+        if (line.has("event")) {
+            // The roll-out's start has all of its paths, so its end need not appear in searches for other services.
+            return SHORTENED_EVENT.matcher(sentence).find()
+                    && normalized(sentence).contains(" " + normalized(text).split("/", 2)[0] + "/");
+        }
+        boolean hasShortenedList = SHORTENED_LIST.matcher(sentence).find();
+        if (!line.has(AuditObjects.MORE)) {
+            return line.has("more") || hasShortenedList; // versions up to 1.1 kept only ten objects
+        }
         return line.has(AuditObjects.OMITTED_WITHIN)
-                || (line.has("more") && !line.has(AuditObjects.MORE))
-                || (line.path("status").asInt() >= 400
-                        && SHORTENED_LIST
-                                .matcher(line.path("sentence").asText())
-                                .find());
+                || (hasShortenedList && line.path("status").asInt() >= 400);
+    }
+
+    /**
+     * The paths in "2 values of shop in prod (host, pool)". They are not among the objects if the request was refused at an earlier path, or
+     * needed no permission for them, as when authors withdraw their reviews.
+     */
+    private static Stream<String> pathsIn(String sentence) {
+        Matcher values = VALUES_OF_SERVICE.matcher(sentence);
+        if (!values.find()) {
+            return Stream.empty();
+        }
+        String prefix = values.group(1) + "/" + (values.group(2) == null ? "" : values.group(2) + "/");
+        return Stream.of(values.group(3).split(", ", -1)).map(name -> prefix + name);
     }
 
     /** A service opens all secrets of a layer, so a search for "secret shop/prod/password" must find "read secret shop/prod/*". */
@@ -101,6 +122,8 @@ public record AuditQuery(
                 .forEach(fields);
         objectsOf(line).forEach(fields);
         return fields.build().anyMatch(field -> normalized(field.asText()).contains(wanted))
+                || pathsIn(line.path("sentence").asText())
+                        .anyMatch(path -> normalized(path).contains(wanted))
                 || mentions(normalized(line.path("sentence").asText()), wanted);
     }
 

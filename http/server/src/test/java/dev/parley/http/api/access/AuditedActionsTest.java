@@ -274,6 +274,7 @@ final class AuditedActionsTest {
 
         enforced.send(releaseOf(15, "orders/prod/refused"), enforced.user("eve", "write config mail/*"));
         assertEquals(List.of("possible"), matches("orders/prod/refused&user=eve"));
+        assertEquals(List.of("certain"), matches("orders/prod/limit2&user=eve"));
     }
 
     @Test
@@ -285,5 +286,20 @@ final class AuditedActionsTest {
                 "POST /v1/config-releases {\"changes\":[{\"path\":\"orders/prod/%s\",\"delete\":true}],\"restores\":%d}";
         expect("Rolled back orders/prod/host to revision " + before, deletion.formatted("host", before), ann);
         expect("Deleted orders/prod/pool", deletion.formatted("pool", before), enforced.user("job", "write config *"));
+    }
+
+    @Test
+    void aWithdrawnReviewAndTheEndOfARolloutArePossibleMatches() {
+        String release = releaseOf(15, "orders/prod/last");
+        String review =
+                enforced.done(release.replace("releases", "reviews")).path("id").asText();
+        enforced.done("POST /v1/config-reviews/" + review + ":reject");
+        assertEquals(List.of("possible", "certain"), matches("orders/prod/last"));
+
+        String staged = release.replace("releases {", "rollouts {\"stages\":[{\"percent\":10,\"for\":\"1h\"}],");
+        enforced.done(
+                "POST /v1/config-rollouts/" + enforced.done(staged).path("id").asText() + ":abort");
+        await().until(() -> found("text=orders/prod/limit9").toString().contains("was aborted"));
+        assertFalse(found("text=shop/prod/limit9").toString().contains("was aborted"));
     }
 }

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * Nacos holds Sentinel's rules and a gateway's routes as JSON lists, but every value in a layer needs a name. Outside of an export of Nacos,
@@ -13,6 +14,7 @@ import java.util.function.Consumer;
  */
 final class NacosLists {
     private static final String NAME = "items";
+    private static final Pattern LIST_START = Pattern.compile("(?s)(?:\\s|//[^\\r\\n]*|/\\*.*?\\*/)*+\\[");
 
     /** The index of an export, in the newer and the older format. It lies beside the folders of the groups. */
     private static final List<String> INDEX_FILES = List.of(".metadata.yml", ".meta.yml");
@@ -28,7 +30,7 @@ final class NacosLists {
             return file;
         }
         String text = TextFile.decode(file.name(), file.content());
-        if (!text.stripLeading().startsWith("[")) {
+        if (!LIST_START.matcher(text).lookingAt()) {
             return file;
         }
         warnings.accept(file.name() + " is a list, which is stored as one value named " + NAME);

@@ -17,7 +17,7 @@ final class NacosListsTest {
     void aListIsOneValueOnlyInAnExportOfNacos(@TempDir Path export) throws IOException {
         String rules = "[{\"resource\":\"/pay\",\"count\":5.0}]";
         Path group = Files.createDirectory(export.resolve("DEFAULT_GROUP"));
-        Files.writeString(group.resolve("flow-rules-prod.json"), "\r\n" + rules + " // the limit", UTF_16);
+        Files.writeString(group.resolve("flow-rules-prod.json"), "// Sentinel\r\n" + rules + " // the limit", UTF_16);
         Files.writeString(group.resolve("shop.json"), "{\"pool\":1}");
         String apply = "config apply --profiles prod " + group;
         try (TestServer server = TestServer.start()) {
