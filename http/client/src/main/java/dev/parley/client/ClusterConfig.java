@@ -7,6 +7,7 @@ import dev.parley.client.bind.ValueBinder;
 import dev.parley.client.bind.ValueEncoder;
 import dev.parley.client.bind.VerbatimJson;
 import dev.parley.client.failover.ClientRequest;
+import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -27,8 +28,9 @@ public final class ClusterConfig {
      * A change that is in force.
      *
      * @param pending the nodes that did not confirm in time that they have applied the change; empty without {@link #waitingForAll}
+     * @param warnings the node's warnings, for example that another spelling of the name keeps its value. The client also logs them
      */
-    public record Commit(long revision, List<String> pending) {}
+    public record Commit(long revision, List<String> pending, List<String> warnings) {}
 
     /** @param revision that changed the entry last, as {@link #ifRevision} expects it */
     public record Stored<T>(T value, long revision) {}
@@ -134,6 +136,9 @@ public final class ClusterConfig {
     }
 
     private static JsonNode toJson(String path, @Nullable Object value) {
+        if (path.endsWith("/")) {
+            throw new IllegalArgumentException("the path of a value must not end with a slash, was " + path);
+        }
         return ValueEncoder.toJson(Objects.requireNonNull(value, () -> "the value of " + path + " is null"));
     }
 
@@ -147,9 +152,12 @@ public final class ClusterConfig {
     private Commit commit(ClientRequest request) {
         NodeReply reply = nodes.send(headers.apply(waitsForAll ? request.withParameter("applied=all") : request));
         List<String> pending = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
         if (reply.status() != 204) {
             reply.json().path("pending").forEach(node -> pending.add(node.asText()));
+            warnings.addAll(reply.json().path("warnings").findValuesAsText("message"));
         }
-        return new Commit(reply.number("Parley-Revision"), List.copyOf(pending));
+        warnings.forEach(warning -> BackgroundLoop.LOG.log(Level.WARNING, warning));
+        return new Commit(reply.number("Parley-Revision"), List.copyOf(pending), List.copyOf(warnings));
     }
 }

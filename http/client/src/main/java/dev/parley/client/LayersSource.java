@@ -44,7 +44,7 @@ final class LayersSource implements BindingSource {
         this.nodes = nodes;
         this.requested = requested;
         this.keepsValues = keepsValues;
-        this.name = path + " of " + application + " [" + joined + "]";
+        this.name = (path.isEmpty() ? "" : path + " of ") + application + " [" + joined + "]";
         this.target =
                 "/v1/config-apps/" + ClientRequest.encode(application) + "?profiles=" + ClientRequest.encode(joined);
         this.path = path;

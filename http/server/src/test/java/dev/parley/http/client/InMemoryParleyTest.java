@@ -119,6 +119,7 @@ class InMemoryParleyTest extends ClientCallsContract {
         ParleyClient parley = client();
         assertThrows(IllegalArgumentException.class, () -> parley.singleton("a b", this::serve));
         assertThrows(IllegalArgumentException.class, () -> parley.instances(""));
+        assertThrows(IllegalArgumentException.class, () -> parley.config().setClusterWide("orders/prod/", 1));
         assertThrows(IllegalArgumentException.class, () -> parley.register("orders", " "));
         for (Duration period : List.of(Duration.ZERO, Duration.ofMillis(1_500), YEAR.plusDays(1))) {
             assertThrows(IllegalArgumentException.class, () -> parley.oncePer("report", period, () -> {}));

@@ -80,6 +80,22 @@ class JavaCallsTest extends ClientCallsContract {
     }
 
     @Test
+    void aCommitSaysThatAnotherSpellingKeepsItsValue() {
+        var config = client().config();
+        assertEquals(
+                List.of(), config.setClusterWide("orders/prod/db/max-size", 5).warnings());
+
+        assertTrue(config.setClusterWide("orders/prod/db/maxSize", 7)
+                .warnings()
+                .getFirst()
+                .contains("max-size"));
+        assertTrue(config.setClusterWide(Map.of("orders/prod/db/maxSize", 8))
+                .warnings()
+                .getFirst()
+                .contains("max-size"));
+    }
+
+    @Test
     void aRefusalNamesEveryValueThatBreaksTheSchema() {
         server.put("/v1/config-schemas/limits/", "{\"type\":\"integer\"}");
 
