@@ -164,7 +164,7 @@ starter() {
   expect 'secrets and lazy beans in the logs' '' "$(grep -lE 'zq7x|created the lazy bean' "$logs"/boot-?.*)"
 }
 
-# Starts that meet a bad value, a wrong token or an outage, on three nodes.
+# Starts that meet a bad value, a wrong token, a missing permission or an outage, on three nodes.
 starter_starts() {
   local index
   prepare_orders cluster
@@ -172,6 +172,8 @@ starter_starts() {
   for index in 0 1; do
     expect_failed_start $index --parley.access-file="$logs/wrong.access"
     await_log $index 'Cannot start with the configuration from Parley'
+    expect_failed_start $index --orders.job=nightly
+    await_log $index 'A @RunOnce method could never run'
 
     roll_out_to $index orders/fatal true
     expect_failed_start $index

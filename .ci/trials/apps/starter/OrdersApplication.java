@@ -58,9 +58,9 @@ public class OrdersApplication {
 
         /** Prints the claim of the current run, which a second run in the same period would print again. */
         @Scheduled(fixedRateString = "2s")
-        @RunOnce("orders-sweep")
+        @RunOnce("${orders.job:orders-sweep}")
         void sweep() {
-            System.out.println("swept " + parley.keys().get("once-per/orders-sweep").map(claim -> claim.value().toString()).orElse("unclaimed"));
+            System.out.println("swept " + parley.keys().get("once-per/orders-sweep").orElseThrow().value());
         }
     }
 

@@ -5,6 +5,7 @@ import dev.parley.client.config.RejectionReasons;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.springframework.beans.TypeMismatchException;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
@@ -41,7 +42,7 @@ final class CheckFindings {
         } else if (failure.getCause() instanceof UnboundConfigurationPropertiesException unbound) {
             unbound.getUnboundProperties()
                     .forEach(property -> add(List.of(property.getName()), "is unknown, or follows a gap in its list"));
-        } else if (isConversion(failure)) {
+        } else if (failure.getCause() instanceof ConversionException) {
             add(names, "cannot be converted to " + failure.getTarget().getType());
         } else {
             add(names, reasons.of(NestedExceptionUtils.getMostSpecificCause(failure)));
@@ -56,8 +57,18 @@ final class CheckFindings {
         findings.add(prefix + field + ": " + reasons.of(new IllegalArgumentException(message)));
     }
 
-    static boolean isConversion(BindException failure) {
-        return failure.getCause() instanceof ConversionException;
+    /** Describes a failed start by the same rules. */
+    String explain(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof BindException unbindable) {
+                add(unbindable);
+                return String.join("; ", findings);
+            }
+            if (cause instanceof TypeMismatchException unfit) {
+                return "a value cannot be converted to " + unfit.getRequiredType();
+            }
+        }
+        return reasons.of(NestedExceptionUtils.getMostSpecificCause(failure));
     }
 
     void throwIfAny() {

@@ -16,7 +16,6 @@ public record ConfigChangedEvent(Set<ConfigurationPropertyName> names) {
 
     /** Whether this property, such as {@code db.max-size}, or one below it has changed, in any spelling. */
     public boolean affects(String name) {
-        ConfigurationPropertyName wanted = ConfigurationPropertyName.adapt(name, '.');
-        return names.stream().anyMatch(changed -> wanted.equals(changed) || wanted.isAncestorOf(changed));
+        return names.stream().anyMatch(EnvironmentDiff.isAtOrBelow(name));
     }
 }

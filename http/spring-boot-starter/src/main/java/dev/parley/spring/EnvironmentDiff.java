@@ -3,6 +3,7 @@ package dev.parley.spring;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
@@ -22,9 +23,19 @@ record EnvironmentDiff(EnvironmentSnapshot before, EnvironmentSnapshot after, Li
     }
 
     List<ConfigurationPropertyName> atOrBelow(ConfigurationPropertyName prefix) {
-        return names.stream()
-                .filter(name -> prefix.equals(name) || prefix.isAncestorOf(name))
-                .toList();
+        return names.stream().filter(isAtOrBelow(prefix.toString())).toList();
+    }
+
+    static Predicate<ConfigurationPropertyName> isAtOrBelow(String prefix) {
+        List<ConfigurationPropertyName> spellings = spellings(prefix);
+        return name -> spellings.stream().anyMatch(spelling -> spelling.equals(name) || spelling.isAncestorOf(name));
+    }
+
+    /** Spring lists the variable {@code DB_MAX_SIZE} as {@code db.max.size}, although it also binds that variable to {@code db.max-size}. */
+    static List<ConfigurationPropertyName> spellings(String name) {
+        return List.of(
+                ConfigurationPropertyName.adapt(name, '.'),
+                ConfigurationPropertyName.adapt(name.replace('-', '.'), '.'));
     }
 
     /** Returns the changed properties that the placeholders of a text refer to. */

@@ -1,6 +1,7 @@
 package dev.parley.spring;
 
 import dev.parley.client.PropertyLayers;
+import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,14 +21,22 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 
-/** One property source for each layer of the service. All of them change at the same moment. */
+/**
+ * The property sources of the service's layers, which all change at the same moment. Each layer has a second source for names such as {@code
+ * DB_MAX_SIZE}, which Spring reads by the rules for environment variables.
+ */
 final class LayerSources {
     static final PropertyLayers NONE = new PropertyLayers(List.of(), Set.of());
 
     private static final String NAME_PREFIX = "parley:";
     private static final String SHARED = "application";
     private static final int SECRETS_MAX = 10_000;
+    private static final Pattern VARIABLE = Pattern.compile("[A-Z][A-Z0-9_]*");
+
+    /** Spring Boot recognises a source of variables by this suffix. */
+    private static final String VARIABLES_SUFFIX = "-systemEnvironment";
 
     private final ConfigurableEnvironment environment;
     private final Set<String> sourceNames = new HashSet<>();
@@ -39,9 +49,13 @@ final class LayerSources {
         static Contents of(PropertyLayers layers) {
             Map<String, Map<String, Object>> bySource = new HashMap<>();
             for (PropertyLayers.Layer layer : layers.layers()) {
-                Map<String, Object> values = new LinkedHashMap<>();
-                layer.properties().forEach(property -> values.put(property.name(), property.value()));
-                bySource.put(NAME_PREFIX + layer.prefix(), values);
+                for (PropertyLayers.Property property : layer.properties()) {
+                    String source = NAME_PREFIX
+                            + layer.prefix()
+                            + (VARIABLE.matcher(property.name()).matches() ? VARIABLES_SUFFIX : "");
+                    bySource.computeIfAbsent(source, absent -> new LinkedHashMap<>())
+                            .put(property.name(), property.value());
+                }
             }
             return new Contents(layers, bySource);
         }
@@ -73,8 +87,21 @@ final class LayerSources {
                 } else {
                     sources.addAfter(profile.equals("_base") ? ParleyImport.BASE : ParleyImport.PROFILES, source);
                 }
+                String variables = source.getName() + VARIABLES_SUFFIX;
+                sourceNames.add(variables);
+                sources.addAfter(
+                        source.getName(), new SystemEnvironmentPropertySource(variables, currentValues(variables)));
             }
         }
+    }
+
+    private Map<String, Object> currentValues(String source) {
+        return new AbstractMap<>() {
+            @Override
+            public Set<Entry<String, Object>> entrySet() {
+                return contents.values(source).entrySet();
+            }
+        };
     }
 
     PropertyLayers get() {
@@ -100,7 +127,10 @@ final class LayerSources {
         for (PropertySource<?> source : environment.getPropertySources()) {
             String name = source.getName();
             if (sourceNames.contains(name)) {
-                sources.add(new OriginTrackedMapPropertySource(name, candidate.values(name), true));
+                sources.add(
+                        name.endsWith(VARIABLES_SUFFIX)
+                                ? new SystemEnvironmentPropertySource(name, candidate.values(name))
+                                : new OriginTrackedMapPropertySource(name, candidate.values(name), true));
             } else if (!ConfigurationPropertySources.isAttachedConfigurationPropertySource(source)) {
                 sources.add(source);
             }
@@ -112,7 +142,7 @@ final class LayerSources {
     Set<ConfigurationPropertyName> earlyReads() {
         recordsReads = false;
         return earlyReads.stream()
-                .map(name -> ConfigurationPropertyName.adapt(name, '.'))
+                .flatMap(name -> EnvironmentDiff.spellings(name).stream())
                 .collect(Collectors.toSet());
     }
 

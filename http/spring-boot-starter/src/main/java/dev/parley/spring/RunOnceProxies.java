@@ -1,13 +1,19 @@
 package dev.parley.spring;
 
+import dev.parley.client.KeyClient;
 import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
@@ -17,10 +23,12 @@ import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvis
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
@@ -28,7 +36,9 @@ import org.springframework.util.ReflectionUtils;
 
 /** Wraps the beans that have {@link RunOnce} methods. A method that the proxy could not guard fails the start, or it would run everywhere. */
 @SuppressWarnings("serial") // Spring's base class is serializable, but post-processors are never serialized.
-final class RunOnceProxies extends AbstractBeanFactoryAwareAdvisingPostProcessor {
+final class RunOnceProxies extends AbstractBeanFactoryAwareAdvisingPostProcessor implements SmartInitializingSingleton {
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
+
     private final ConfigurableListableBeanFactory factory;
     private final Map<Method, Job> jobs = new ConcurrentHashMap<>();
     private final Map<String, String> ownersByName = new ConcurrentHashMap<>();
@@ -84,6 +94,27 @@ final class RunOnceProxies extends AbstractBeanFactoryAwareAdvisingPostProcessor
         String first = ownersByName.computeIfAbsent(name, unused -> owner);
         Assert.isTrue(first.equals(owner), "the name " + name + " is already used by " + first);
         return new Job(name, schedule);
+    }
+
+    /** Reads each job's key, so that a missing permission fails the start and not the first run. An outage does not fail the start. */
+    @Override
+    public void afterSingletonsInstantiated() {
+        if (advisor == null || ownersByName.isEmpty()) {
+            return;
+        }
+        KeyClient keys = factory.getBean(ParleyClient.class).keys();
+        var threads = new SimpleAsyncTaskExecutor("parley-spring-probe-");
+        threads.setDaemon(true);
+        try {
+            CompletableFuture.runAsync(
+                            () -> ownersByName.keySet().forEach(name -> keys.get("once-per/" + name)), threads)
+                    .orTimeout(PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+        } catch (CompletionException failure) {
+            if (failure.getCause() instanceof ParleyException refusal && !refusal.isUnavailable()) {
+                throw new IllegalStateException("A @RunOnce method could never run: " + refusal.getMessage(), refusal);
+            }
+        }
     }
 
     private String resolve(String text) {

@@ -20,7 +20,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.core.NestedExceptionUtils;
 
 /**
  * Connects a binding of the Java client to the life of a Spring application.
@@ -102,8 +101,7 @@ final class ServiceBinding {
 
     /** Rejects the values of unfinished roll-outs, and waits for that report, because the JVM is about to end. */
     void failed(Throwable failure) {
-        String reason =
-                "the service failed to start: " + reasons.of(NestedExceptionUtils.getMostSpecificCause(failure));
+        String reason = "the service failed to start: " + new CheckFindings(reasons).explain(failure);
         started.completeExceptionally(new UnbindableValue("", reason));
         awaitOpened().ifPresent(binding -> binding.reject(reason));
         close();

@@ -2,9 +2,11 @@ package dev.parley.spring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.client.ParleyClient;
+import dev.parley.client.config.RejectionReasons;
 import jakarta.validation.constraints.Min;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -175,6 +177,7 @@ class BeanRefresherTest {
         till.drawers    | 13       | till: unlucky
         till.reserve    | thirty   | till.reserve: cannot be converted to
         db.pool.maxSize | thirty   | db.pool.max-size: cannot be converted to int
+        MAIL_MAX_SIZE   | thirty   | mail.max-size: cannot be converted to int
         db.pol          | 1        | db.pol: is unknown
         mail.max-size   | thirty   | mail.max-size: cannot be converted to int
         mail.max-size   | 0        | mail.max-size: must be greater than or equal to 1
@@ -245,6 +248,25 @@ class BeanRefresherTest {
 
         assertEquals(20, database.getPool().getMaxSize());
         assertEquals("20", service.property("db.pool.max-size"));
+    }
+
+    @Test
+    void namesInTheStyleOfVariablesBindToo() {
+        service.bean(ParleyClient.class).config().setClusterWide("orders/default/SHOP_PAGE_SIZE", 22);
+        service.set(Map.of("shop/page-size", 5, "TILL_DRAWERS", 4));
+
+        assertEquals(List.of(22, 4), List.of(shop.pageSize, shop.till.get().drawers()));
+        assertEquals("22", service.property("shop.page-size"));
+    }
+
+    @Test
+    void theReasonForAFailedStartQuotesNoValue() {
+        Throwable failure = assertThrows(
+                RuntimeException.class, () -> new TestService(Beans.class, "till.drawers=-7", "shop.indirect=1"));
+
+        assertEquals(
+                "till.drawers: must be greater than or equal to 1",
+                new CheckFindings(new RejectionReasons()).explain(failure));
     }
 
     @Test
