@@ -93,7 +93,7 @@ def table(repetitions: bool) -> list[Step]:
 
         # Most of the step packages is packing, and the suite takes two thirds of a core, so there is room for a third lane.
         Step("packages", TRIAL, "trials", "a", 30, "nice -n 5 .ci/trials/packages/try", needs=("base-image", "program"),
-             inputs=(*PROGRAM_FILES, "README.md", "http/cli/src/package/*", "http/cli/src/build/*", "http/client-*/build",
+             inputs=(*PROGRAM_FILES, "README.md", "http/cli/src/package/*", "http/cli/src/build/*", "http/client*/build",
                      ".ci/released-jar")),
         Step("company", TRIAL, "trials", "a", 15, f"{SHORT_LIVED} {PROGRAM} .ci/trials/company/try", needs=("program",),
              inputs=(*SIGN_IN, *packages("coordination.outgoing", "coordination.hook", "coordination.tls", "http.node.prometheus"))),
