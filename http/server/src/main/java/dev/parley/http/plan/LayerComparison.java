@@ -120,7 +120,7 @@ final class LayerComparison {
     private void follow(FileValue follower) {
         JsonNode former = Objects.requireNonNull(stored.values().get(follower.path()));
         if (!SealedText.occursIn(follower.value())) {
-            requireStillSealed(follower.path(), former, follower);
+            requireStillSealed(follower.path(), former, follower.at("another spelling of " + follower.path()));
         }
         Optional<FileValue> to =
                 Optional.of(follower).filter(value -> !value.value().isMissingNode());

@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
  * {@code db.pool=20} or {@code DB_POOL='20'}; applying that export must find the entry rather than add a second one with the same name.
  */
 final class StoredSpelling {
+    private static final String FIRST_INDEX = "[0]";
     private static final Pattern INDEX = Pattern.compile("\\[[0-9]+]");
 
     private final StoredLayer stored;
@@ -54,13 +55,14 @@ final class StoredSpelling {
                 matchVariables(path, value);
             }
         });
+        stored.values().keySet().forEach(this::matchNewElements);
         matchNames();
         if (syntaxes.stream().anyMatch(syntax -> syntax != Syntax.TYPED)) {
             keepTypes();
         }
     }
 
-    /** An element that is added to a list takes its type from the list's first element. */
+    /** A new element of a list takes its type from the list's first element, and a new spelling from a stored one. */
     private void keepTypes() {
         Map<String, JsonNode> byName = new HashMap<>();
         stored.values().forEach((path, value) -> {
@@ -73,7 +75,11 @@ final class StoredSpelling {
             String name = PropertyNames.of(path);
             return Optional.ofNullable(stored.values().get(path))
                     .or(() -> Optional.ofNullable(byName.get(name)))
-                    .or(() -> Optional.ofNullable(byName.get(INDEX.matcher(name).replaceAll("[0]"))))
+                    .or(() -> Optional.ofNullable(byName.get(INDEX.matcher(name).replaceAll(FIRST_INDEX))))
+                    .or(() -> storedNames.named(name).stream()
+                            .findFirst()
+                            .map(stored.values()::get)
+                            .filter(JsonNode::isValueNode))
                     .map(former -> StoredTypes.like(former, value))
                     .orElse(value);
         });
@@ -147,6 +153,20 @@ final class StoredSpelling {
         List<FileValue> removed = lines.keySet().stream().map(wanted::remove).toList();
         wanted.put(path, new FileValue(path, value, removed.getFirst().file()));
         return true;
+    }
+
+    /** If {@code HOSTS_0} has matched the entry {@code hosts[0]}, then {@code HOSTS_1} continues that list as {@code hosts[1]}. */
+    private void matchNewElements(String first) {
+        for (int at = first.indexOf(FIRST_INDEX); at >= 0; at = first.indexOf(FIRST_INDEX, at + 1)) {
+            String element = first;
+            for (int index = 1; isFrom(Syntax.ENV, element); index++) {
+                element = first.substring(0, at) + "[" + index + "]" + first.substring(at + FIRST_INDEX.length());
+                String variable = LineForms.variableName(PropertyNames.of(element));
+                if (isFrom(Syntax.ENV, variable) && !storedVariables.contains(variable)) {
+                    move(variable, element);
+                }
+            }
+        }
     }
 
     private Map<String, FileValue> elements(String prefix) {

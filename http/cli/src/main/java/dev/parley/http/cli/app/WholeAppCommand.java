@@ -9,6 +9,7 @@ import dev.parley.http.cli.config.release.ChangePlan;
 import dev.parley.http.cli.config.release.PlannedCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.client.OwnPermissions;
 import dev.parley.http.cli.shared.output.Fields;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
@@ -91,11 +92,7 @@ abstract class WholeAppCommand extends PlannedCommand {
     }
 
     private AppAccess readAccess() {
-        if (get("/v1/access").json().path("mode").asText().equals("enforce")
-                && !get("/v1/access/check?permission=" + Endpoint.encode("read access *"))
-                        .json()
-                        .path("allowed")
-                        .asBoolean()) {
+        if (!new OwnPermissions(this).include("read access *")) {
             warn(
                     "users and roles are not changed, because you may not read all of them; an administrator can repeat this command to update them");
             return new AppAccess(application, MissingNode.getInstance(), MissingNode.getInstance());

@@ -21,11 +21,21 @@ import dev.parley.store.data.LayerPath;
 import dev.parley.store.data.Version;
 import dev.parley.store.view.ConfigEntry;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/** The snapshot from which one request computes its changes, and what the caller may do with it. */
-record Planning(ApiRequest request, OpenRead read) {
+/**
+ * The snapshot from which one request computes its changes, and what the caller may do with it.
+ *
+ * @param resealed the sealed texts that this request has made
+ */
+record Planning(ApiRequest request, OpenRead read, Map<SecretCopies.Copy, String> resealed) {
+    Planning(ApiRequest request, OpenRead read) {
+        this(request, read, new HashMap<>());
+    }
+
     Caller caller() {
         return request.caller();
     }

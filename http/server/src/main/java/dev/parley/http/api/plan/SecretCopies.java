@@ -26,6 +26,9 @@ import java.util.random.RandomGenerator;
  * @param nonces cryptographically strong
  */
 public record SecretCopies(SealingKeys keys, RandomGenerator nonces) {
+    /** Each sealing gives a different text, so a request seals each secret only once. Its spellings then keep equal values. */
+    record Copy(String source, String target, String text) {}
+
     /** A copy needs the permission to open the source. */
     Bytes copy(Planning planning, Bytes json, String source, String target) {
         return reseal(planning, json, source, target, () -> false);
@@ -57,7 +60,9 @@ public record SecretCopies(SealingKeys keys, RandomGenerator nonces) {
             caller.trail().requireRecord();
         }
         try {
-            return SealedText.replace(json, text -> keys.reseal(source, target, text, nonces));
+            return SealedText.replace(json, text -> planning.resealed()
+                    .computeIfAbsent(
+                            new Copy(source, target, text), absent -> keys.reseal(source, target, text, nonces)));
         } catch (SealingFailure failure) {
             throw Problem.of(
                     keys.ids().containsAll(SealedText.keyIds(json)) ? ProblemType.REJECTED : ProblemType.KEY_MISSING,

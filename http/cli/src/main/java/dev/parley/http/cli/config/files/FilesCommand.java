@@ -8,6 +8,7 @@ import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.client.OwnPermissions;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.store.view.ApplicationSchemas;
@@ -53,8 +54,11 @@ abstract class FilesCommand extends AskingCommand {
             throw usageError(
                     "--to and --app cannot be used with an export that was made with --open-secrets, because its secrets would be stored as plain text; apply it without these options, and then use parley config promote or parley app rename");
         }
+        var permissions = new OwnPermissions(this);
         var stored = new StoredEntries(
-                this::readEntries, files.layers().size() + files.schemas().size());
+                this::readEntries,
+                prefix -> permissions.include("read config " + prefix + "*"),
+                files.layers().size() + files.schemas().size());
         if (!options.manifest().secrets().isEmpty()) {
             for (FileLayer layer : files.layers()) {
                 Map<String, JsonNode> entries = stored.below(layer.prefix());

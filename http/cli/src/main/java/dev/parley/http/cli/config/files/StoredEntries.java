@@ -9,6 +9,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Reads the stored entries for a plan. */
@@ -17,18 +18,20 @@ final class StoredEntries {
     private static final int MANY_PREFIXES = 50;
 
     private final Function<String, JsonNode> read;
+    private final Predicate<String> mayRead;
     private final Supplier<Optional<NavigableMap<String, JsonNode>>> all;
     private final Map<String, NavigableMap<String, JsonNode>> byPrefix = new HashMap<>();
 
     /** @param read returns the entries with a prefix, always at the same revision */
-    StoredEntries(Function<String, JsonNode> read, int expectedPrefixes) {
+    StoredEntries(Function<String, JsonNode> read, Predicate<String> mayRead, int expectedPrefixes) {
+        this.mayRead = mayRead;
         this.read = read;
         this.all = expectedPrefixes < MANY_PREFIXES ? Optional::empty : Suppliers.memoize(this::tryToReadAll);
     }
 
     private Optional<NavigableMap<String, JsonNode>> tryToReadAll() {
         try {
-            return Optional.of(sorted(read.apply("")));
+            return mayRead.test("") ? Optional.of(sorted(read.apply(""))) : Optional.empty();
         } catch (CommandFailure failure) {
             // The user may not read everything, or the configuration is too large for one response.
             if (failure.status() == 403 || failure.status() == 422) {
@@ -47,7 +50,7 @@ final class StoredEntries {
     /** Whether the entry exists and the user may read it. */
     boolean isVisible(String path) {
         try {
-            return below(path).containsKey("");
+            return (all.get().isPresent() || mayRead.test(path)) && below(path).containsKey("");
         } catch (CommandFailure failure) {
             if (failure.status() == 403) {
                 return false;

@@ -51,7 +51,7 @@ final class ConfigExportTest {
 
             Map<String, JsonNode> restored = new TreeMap<>();
             var stored =
-                    new StoredEntries(prefix -> Endpoint.JSON.createObjectNode().setAll(entries), 1);
+                    new StoredEntries(prefix -> Endpoint.JSON.createObjectNode().setAll(entries), prefix -> true, 1);
             for (FileLayer layer : read.layers()) {
                 restored.putAll(LayerEdit.writes(layer, Map.of()));
                 assertEquals(

@@ -62,6 +62,9 @@ final class LayerDiffTest {
         {"h[0]":"a","h[1]":"b"}          | yml        | h: [a]                 | false | h=["a"] -h[0] -h[1]
         {"h":["a"]}                      | properties | h[0]=a;h[1]=b          | false | -h h[0]="a" h[1]="b"
         {"h":["a","b"]}                  | properties | h[0]=a                 | false | -h h[0]="a"
+        {"h[0]":1}                       | env        | H_0=2;H_1=3;H_2=4      | false | h[0]=2 h[1]=3 h[2]=4
+        {"db.h[0].p":"a"}                | env        | DB_H_0_P=a;DB_H_1_P=b  | true  | db.h[1].p="b"
+        {"h[0]":"a","h[1]":"b"}          | env        | H_0=a                  | false | -h[1]
         # A name keeps its stored spelling.
         {"db/pool":20,"n":null,"h":[1]}  | properties | db.pool=20;n=;h[0]=1   | true  | ''
         {"db/pool":20,"n":null,"h":[1]}  | env        | DB_POOL=20;N=;H_0=1    | true  | ''
@@ -77,6 +80,7 @@ final class LayerDiffTest {
         {"h":[1]}                        | properties | h[0]=2;h[1]=3          | false | -h h[0]=2 h[1]=3
         {"h":[1],"i":[1]}                | properties | h=[2,3];i=[2] x        | false | h=[2,3] i="[2] x"
         {"v":1}                          | yml        | v: "2"                 | false | v="2"
+        {"max-size":1}                   | properties | maxSize=2              | true  | -max-size maxSize=2
         # A secret can replace a secret.
         {"s":"SEALEDx"}                  | yml        | s: SEALEDy             | false | s="SEALEDy"
         """)

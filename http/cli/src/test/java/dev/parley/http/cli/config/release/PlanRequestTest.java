@@ -1,5 +1,6 @@
 package dev.parley.http.cli.config.release;
 
+import static dev.parley.store.GenerousWaits.awaitEagerly;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,6 +10,7 @@ import com.google.common.collect.Sets;
 import dev.parley.http.cli.fixture.ProtectedNode;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -213,5 +216,21 @@ final class PlanRequestTest {
                 plan("dev", "{'apply':{'layers':[{'prefix':'','files':[],'prune':true}]}}", 400)
                         .path("field")
                         .asText());
+    }
+
+    @Test
+    void applyingADirectoryMakesNoRequestThatItsUserMayNotMake() throws IOException {
+        node.addLimitedUser("pipeline", "read config shop/live/*", "write config shop/live/*");
+        Path files = Files.createDirectory(directory.resolve("files"));
+        Files.writeString(files.resolve("shop-live.yml"), "pool: 1");
+        String header = node.header("admin");
+        BooleanSupplier hasRefused =
+                () -> node.server().get("/metrics", header).body().contains("\"403\"");
+
+        node.output("pipeline", "config apply --profiles live " + files);
+
+        assertFalse(hasRefused.getAsBoolean());
+        node.run("pipeline", "config get shop/_schema").assertFails(ExitCode.FAILED, "403");
+        awaitEagerly().until(hasRefused::getAsBoolean);
     }
 }

@@ -261,4 +261,15 @@ final class SpellingCommandsTest {
 
         assertEquals(after, plan.status() == 200 ? stored() : plan.problem());
     }
+
+    @Test
+    void theSpellingsOfASecretStayEqualWhenItIsSealedForAnotherLayer() {
+        admin("config set shop/test/db/key --secret");
+        admin("config set shop/test/DB_KEY --secret");
+
+        admin(PROMOTE + "db.key DB_KEY");
+        admin("app rename shop store");
+
+        assertEquals(admin("config get store/live/DB_KEY"), admin("config get store/live/db/key"));
+    }
 }
