@@ -4,6 +4,7 @@ import dev.parley.consistency.client.MachineProbe;
 import dev.parley.consistency.cluster.Ability;
 import dev.parley.consistency.cluster.Cluster;
 import dev.parley.consistency.cluster.Machine;
+import dev.parley.consistency.cluster.Polling;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -17,6 +18,7 @@ import java.util.Random;
 final class ClockShift implements Fault {
     private static final int[] SHIFTS_SECONDS = {-288, -60, -5, 5, 60, 288, 86_400};
     private static final int TOLERANCE_SECONDS = 3;
+    private static final Duration SEEN_WITHIN = Duration.ofSeconds(15);
 
     private Optional<Machine> shifted = Optional.empty();
     private int seconds;
@@ -36,17 +38,21 @@ final class ClockShift implements Fault {
         return machine.name() + " by " + seconds + " s";
     }
 
-    /** Every answer of a node carries its own time. */
+    /** Waits for the shift, because a short fault could otherwise end before libfaketime has reread its file. */
     @Override
     public String evidence(Cluster cluster) {
+        return Polling.find(this::observedShift, SEEN_WITHIN).orElse("");
+    }
+
+    /** Every answer of a node carries its own time. */
+    private Optional<String> observedShift() {
         Instant now = Instant.now();
         return shifted.flatMap(
                         machine -> MachineProbe.ask(machine, "GET", "/livez").header("date"))
                 .map(date -> Duration.between(now, Instant.from(DateTimeFormatter.RFC_1123_DATE_TIME.parse(date)))
                         .toSeconds())
                 .filter(shift -> shift != 0 && Math.abs(shift - seconds) <= TOLERANCE_SECONDS)
-                .map(shift -> "the node's clock is off by " + shift + " s")
-                .orElse("");
+                .map(shift -> "the node's clock is off by " + shift + " s");
     }
 
     @Override
