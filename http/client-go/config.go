@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -17,6 +18,7 @@ const voteTimeout = 5 * time.Second
 type Commit struct {
 	Revision int64
 	Pending  []string // with [WaitForAll], the nodes that did not confirm in time
+	Warnings []string // what the node finds suspicious, such as a second spelling of a name; also logged
 }
 
 // A ChangeOption modifies a change of the configuration. Each [Condition] is one, but [IfRevision] needs a change of a
@@ -67,7 +69,7 @@ func (c *Client) DeleteClusterWide(ctx context.Context, path string, options ...
 // ChangeClusterWide sets and deletes several paths, all or none. It fails in the same way as [Client.SetClusterWide].
 func (c *Client) ChangeClusterWide(
 	ctx context.Context, values map[string]any, deletions []string, options ...ChangeOption,
-) (commit Commit, err error) {
+) (Commit, error) {
 	type change struct {
 		Path   string          `json:"path"`
 		Value  json.RawMessage `json:"value,omitempty"`
@@ -75,6 +77,9 @@ func (c *Client) ChangeClusterWide(
 	}
 	changes := []change{}
 	for path, value := range values {
+		if strings.HasSuffix(path, "/") {
+			return Commit{}, errorf("the path %s must end with a name, not with a slash", path)
+		}
 		encoded, err := encodeValue(value)
 		if err != nil {
 			return Commit{}, errorf("the value of %s: %w", path, err)
@@ -98,8 +103,22 @@ func (c *Client) ChangeClusterWide(
 	if err != nil {
 		return Commit{}, err
 	}
-	if res.decode(&commit) != nil || commit.Revision == 0 {
+	return c.readCommit(res)
+}
+
+func (c *Client) readCommit(res *response) (Commit, error) {
+	var body struct {
+		Revision int64
+		Pending  []string
+		Warnings []struct{ Message string }
+	}
+	if res.decode(&body) != nil || body.Revision == 0 {
 		return Commit{}, &Error{cause: errNotParley, inDoubt: true}
+	}
+	commit := Commit{Revision: body.Revision, Pending: body.Pending}
+	for _, warning := range body.Warnings {
+		c.log.Warn("parley: committed a change with a warning", "revision", body.Revision, "warning", warning.Message)
+		commit.Warnings = append(commit.Warnings, warning.Message)
 	}
 	return commit, nil
 }

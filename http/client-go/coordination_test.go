@@ -34,10 +34,10 @@ func TestChangeCarriesItsOptionsAndReportsPendingNodes(t *testing.T) {
 		io.Copy(&sent, r.Body)
 		io.WriteString(&sent, r.URL.Query().Get("applied"))
 		w.WriteHeader(http.StatusAccepted)
-		io.WriteString(w, `{"revision":8,"pending":["n3"]}`)
+		io.WriteString(w, `{"revision":8,"pending":["n3"],"warnings":[{"message":"two spellings"}]}`)
 	}))
 	commit, err := client.SetClusterWide(ctx, "a", "x&y", IfUnchanged("a", 7), WaitForAll(), WithComment("why"))
-	equal(t, fmt.Sprint(commit, err), "{8 [n3]} <nil>")
+	equal(t, fmt.Sprint(commit, err), "{8 [n3] [two spellings]} <nil>")
 	equal(t, sent.String(),
 		`{"changes":[{"path":"a","value":"x&y"}],"comment":"why","unchanged":{"prefixes":["a"],"since":7}}`+"\nall")
 }

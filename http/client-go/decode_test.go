@@ -91,7 +91,7 @@ func TestFakeBindingAppliesValuesAndKeepsThemAfterRejection(t *testing.T) {
 		return nil
 	}}, map[string]any{"db": map[string]int{"pool": 20}})
 	is(t, err, nil)
-	is(t, fake.Set(map[string]any{"db.pool": "30"}), nil)
+	is(t, fake.Set(map[string]any{"db/pool": "30"}), nil)
 	is(t, fake.Set(nil), ErrRejected)
 	equal(t, fmt.Sprint(shares, fake.Get(), fake.Close()), "[3 2] map[db.pool:30] <nil>")
 }

@@ -2,6 +2,7 @@ package parley
 
 import (
 	"encoding/json"
+	"strings"
 	"sync"
 )
 
@@ -12,7 +13,8 @@ type FakeBinding[T any] struct {
 	mu    sync.Mutex // makes the calls of apply take turns
 }
 
-// NewFakeBinding decodes, validates and applies the values as [Bind] does. They may be nested or have dotted names.
+// NewFakeBinding decodes, validates and applies the values as [Bind] does. They may be nested, or have names like
+// db.pool or db/pool.
 func NewFakeBinding[T any](app App[T], values map[string]any) (*FakeBinding[T], error) {
 	f := &FakeBinding[T]{Binding: &Binding[T]{cancel: func() {}, closed: make(chan struct{})}, apply: app.Apply}
 	close(f.closed)
@@ -48,6 +50,9 @@ func (f *FakeBinding[T]) Set(values map[string]any) error {
 // flatten gives each member of an object a dotted name, as a node does.
 func flatten(prefix string, tree, flat map[string]any) map[string]any {
 	for key, value := range tree {
+		if prefix == "" {
+			key = strings.ReplaceAll(key, "/", ".")
+		}
 		if members, ok := value.(map[string]any); ok && len(members) > 0 {
 			flatten(prefix+key+".", members, flat)
 		} else {

@@ -133,6 +133,8 @@ export interface Commit {
   readonly revision: bigint;
   /** With `waitForAll`, the nodes that did not confirm in time. The change is committed nevertheless. */
   readonly pending: readonly string[];
+  /** What the node finds suspicious, such as a second spelling of a name. The library also logs these. */
+  readonly warnings: readonly string[];
 }
 
 export interface TaskOptions {

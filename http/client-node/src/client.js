@@ -9,7 +9,7 @@ const { fakeBinding } = require("./fake-binding.js");
 const { Keys } = require("./keys.js");
 const { acquire } = require("./lock.js");
 const { oncePer } = require("./once-per.js");
-const { resolveSettings } = require("./settings.js");
+const { checkOptions, resolveSettings } = require("./settings.js");
 const { childOf } = require("./signals.js");
 const { singleton } = require("./singleton.js");
 const { Task } = require("./task.js");
@@ -53,22 +53,26 @@ class Client {
   }
 
   /** @type {api.Client["singleton"]} */
-  async singleton(name, run, { ttl, signal } = {}) {
+  async singleton(name, run, options = {}) {
+    const { ttl, signal } = checkOptions(options, "ttl", "signal");
     return this.#start(singleton(this.#cluster, name, run, ttl), signal);
   }
 
   /** @type {api.Client["oncePer"]} */
-  async oncePer(name, period, job, { ttl, signal } = {}) {
+  async oncePer(name, period, job, options = {}) {
+    const { ttl, signal } = checkOptions(options, "ttl", "signal");
     return this.#start(oncePer(this.#cluster, name, period, job, ttl), signal);
   }
 
   /** @type {api.Client["register"]} */
-  async register(service, address, { ttl, signal } = {}) {
+  async register(service, address, options = {}) {
+    const { ttl, signal } = checkOptions(options, "ttl", "signal");
     return this.#start(registration(this.#cluster, service, address, ttl), signal);
   }
 
   /** @type {api.Client["instances"]} */
-  async instances(service, onChange = () => {}, { signal } = {}) {
+  async instances(service, onChange = () => {}, options = {}) {
+    const { signal } = checkOptions(options, "signal");
     const list = new InstanceList(this.#cluster, service, onChange);
     await list.deliverFirst(signal);
     return {

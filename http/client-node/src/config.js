@@ -2,6 +2,7 @@
 const { hasCode } = require("./errors.js");
 const { isSection, parseObject, stringify } = require("./json.js");
 const { checkRevision, locate, writeHeaders } = require("./keys.js");
+const { checkOptions } = require("./settings.js");
 
 /** Leaves a node five seconds for the vote. */
 const ATTEMPT_MAX = 6666;
@@ -18,7 +19,8 @@ class Config {
   }
 
   /** @type {api.Config["get"]} */
-  async get(path, { signal } = {}) {
+  async get(path, options = {}) {
+    const { signal } = checkOptions(options, "signal");
     try {
       const reply = await this.#cluster.send({ method: "GET", ...locate(path, "/v1/config/"), signal });
       const { value } = parseObject(`{"value":${reply.body}}`) ?? reply.unreadable();
@@ -44,9 +46,11 @@ class Config {
 
   /** @type {(values: api.Values, options?: api.ChangeOptions & {delete?: readonly string[]}) => Promise<api.Commit>} */
   async #release(values, options = {}) {
+    checkOptions(options, "ifRevision", "ifUnchanged", "lock", "waitForAll", "comment", "delete", "signal");
     const { ifUnchanged, waitForAll, comment, signal } = options;
     const changes = Object.entries(values).map(([path, value]) => {
       if (value === undefined) throw new TypeError(`the value of ${path} is undefined`);
+      if (path.endsWith("/")) throw new TypeError(`the path ${path} must end with a name, not with a slash`);
       return { path, value };
     });
     const deletions = (options.delete ?? []).map((path) => ({ path, delete: true }));
@@ -62,8 +66,10 @@ class Config {
       attempt: Math.min(ATTEMPT_MAX, (this.#cluster.settings.timeout * 2) / 3),
       signal,
     });
-    const { revision, pending = [] } = reply.json("revision");
-    return { revision: BigInt(revision), pending };
+    const { revision, pending = [], warnings = [] } = reply.json("revision");
+    const messages = warnings.map((/** @type {{message: string}} */ { message }) => message);
+    for (const message of messages) this.#cluster.warn(`committed revision ${revision} with a warning: ${message}`);
+    return { revision: BigInt(revision), pending, warnings: messages };
   }
 }
 

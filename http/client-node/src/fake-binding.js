@@ -23,7 +23,7 @@ async function fakeBinding(first, { schema, onChange } = {}) {
     },
     rejections,
     async set(values) {
-      const text = stringify(values);
+      const text = stringify(treeOf(values));
       try {
         const config = await convert({ text }, schema);
         await onChange?.(config);
@@ -40,6 +40,18 @@ async function fakeBinding(first, { schema, onChange } = {}) {
   };
   await binding.set(first);
   return binding;
+}
+
+/** Makes a level for each slash of a path, as a node does. */
+function treeOf(/** @type {api.Values} */ values) {
+  /** @type {(section: api.Values | undefined, keys: string[], value: unknown) => api.Values} */
+  const withValue = (section, [key, ...rest], value) => ({
+    ...section,
+    [key]: rest.length > 0 ? withValue(section?.[key], rest, value) : value,
+  });
+  // Sorting puts a section before the paths that add to it.
+  const paths = Object.keys(values).sort();
+  return paths.reduce((tree, path) => withValue(tree, path.split("/"), values[path]), {});
 }
 
 module.exports = { fakeBinding };

@@ -59,6 +59,18 @@ function checkName(what, name) {
   throw new TypeError(`${what} must be ${NAME_RULE}, but is "${name}"`);
 }
 
+/**
+ * A mistyped condition would otherwise make a write unconditional.
+ *
+ * @type {<T extends object>(options: T, ...known: (keyof T & string)[]) => T}
+ */
+function checkOptions(options, ...known) {
+  if (typeof options !== "object") throw new TypeError("the options must be an object");
+  const unknown = Object.keys(options).find((name) => !known.some((option) => option === name));
+  if (unknown) throw new TypeError(`there is no option ${unknown}; the options are ${known.join(", ")}`);
+  return options;
+}
+
 /** @type {(what: string, value: unknown) => void} */
 function checkFunction(what, value) {
   if (typeof value !== "function") throw new TypeError(`${what} must be a function`);
@@ -117,4 +129,4 @@ async function read(variable, file) {
   });
 }
 
-module.exports = { checkDuration, checkFunction, checkName, readCredentials, resolveSettings };
+module.exports = { checkDuration, checkFunction, checkName, checkOptions, readCredentials, resolveSettings };

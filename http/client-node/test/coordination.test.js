@@ -10,10 +10,18 @@ const count = (node, method) => node.requests.filter((request) => request.method
 
 describe("coordination", { concurrency: true }, () => {
   it("a change carries exact numbers and its options, and reports pending nodes", async (t) => {
-    const node = await fakeNode(t, () => ({ status: 202, body: { revision: 8, pending: ["n3"] } }));
+    const node = await fakeNode(t, () => ({
+      status: 202,
+      body: { revision: 8, pending: ["n3"], warnings: [{ message: "two spellings" }] },
+    }));
     const options = { ifUnchanged: { prefix: "a", since: 7n }, waitForAll: true, comment: "why" };
-    const commit = await clientOf(t, [node]).config.setClusterWide("a", 2n ** 63n - 1n, options);
-    assert.deepEqual([commit, node.requests[0].query.get("applied")], [{ revision: 8n, pending: ["n3"] }, "all"]);
+    const client = clientOf(t, [node]);
+    const commit = await client.config.setClusterWide("a", 2n ** 63n - 1n, options);
+    assert.deepEqual(
+      [commit, node.requests[0].query.get("applied")],
+      [{ revision: 8n, pending: ["n3"], warnings: ["two spellings"] }, "all"],
+    );
+    assert.match(client.warnings[0], /two spellings/);
     assert.equal(
       String(node.requests[0].body),
       '{"changes":[{"path":"a","value":9223372036854775807}],"comment":"why","unchanged":{"prefixes":["a"],"since":7}}',
@@ -39,6 +47,9 @@ describe("coordination", { concurrency: true }, () => {
     await assert.rejects(client.singleton("a/b", granted), TypeError);
     await assert.rejects(client.singleton("a"), TypeError);
     await assert.rejects(client.oncePer("a", 3600, granted), RangeError);
+    await assert.rejects(client.config.setClusterWide("a", 1, { if_revision: 1 }), /no option if_revision/);
+    await assert.rejects(client.config.setClusterWide("a/", 1), TypeError);
+    await assert.rejects(client.register("a", "a:1", { TTL: 3000 }), TypeError);
     await assert.rejects(client.register("a", ""), TypeError);
     assert.deepEqual(node.requests, []);
   });

@@ -38,7 +38,7 @@ for (const weaker of [10, "unset"]) {
 it("a fake binding runs the callback, and keeps its values after a rejection", async () => {
   const seen = [];
   const binding = await fakeBinding({ db: { pool: 20 } }, { onChange: async ({ db }) => seen.push(db.pool) });
-  await binding.set({ "db.pool": 30 });
+  await binding.set({ "db/pool": 30 });
   await assert.rejects(binding.set({}), { code: "rejected" });
   binding.reject("too slow");
   assert.deepEqual([seen, binding.current, binding.rejections], [[20, 30], { db: { pool: 30 } }, ["too slow"]]);

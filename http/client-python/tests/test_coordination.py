@@ -15,10 +15,11 @@ def count(node, method):
     return sum(request.method == method for request in node.requests)
 
 
-def test_a_change_carries_its_options_and_reports_pending_nodes(node, client):
-    node.script((202, {}, {"revision": 8, "pending": ["n3"]}))
+def test_a_change_carries_its_options_and_reports_pending_nodes(node, client, caplog):
+    node.script((202, {}, {"revision": 8, "pending": ["n3"], "warnings": [{"message": "two spellings"}]}))
     commit = client.config.set_cluster_wide("a", None, if_unchanged=("a", 7), wait_for_all=True, comment="why")
-    assert commit == parley.Commit(8, ("n3",)) and "applied=all" in node.requests[0].path
+    assert commit == parley.Commit(8, ("n3",), ("two spellings",)) and "two spellings" in caplog.text
+    assert "applied=all" in node.requests[0].path
     condition = {"prefixes": ["a"], "since": 7}
     assert json.loads(node.requests[0].body) == {
         "changes": [{"path": "a", "value": None}],
@@ -46,6 +47,8 @@ def test_wrong_arguments_send_nothing(node, client):
         lambda: client.singleton("a/b", print),
         lambda: client.singleton("a", None),
         lambda: client.once_per("a", 1.5, print),
+        lambda: client.once_per("a", 60, lambda: None),
+        lambda: client.config.set_cluster_wide("a/", 1),
         lambda: client.register("a", ""),
     ):
         with pytest.raises((TypeError, ValueError)):

@@ -58,7 +58,7 @@ def test_a_map_key_can_keep_its_dots(node, client):
 def test_a_fake_binding_runs_the_callback_and_keeps_its_values_after_a_rejection():
     seen = []
     with FakeBinding({"db": {"pool": 20}}, on_change=lambda values: seen.append(values["db.pool"])) as binding:
-        binding.set({"db.pool": 30})
+        binding.set({"db/pool": 30})
         with pytest.raises(parley.ConfigError):
             binding.set({})
         binding.reject("too slow")

@@ -172,6 +172,11 @@ def cluster_wide(trial: Trial) -> None:
     read = adapter.call("get-config", path=note)
     expect("the entry", (value, both), (read["value"], read["revision"]))
     commit(adapter, {note: None})
+    spellings = [f"{trial.app}/prod/{name}" for name in ("max-size", "maxSize")]
+    for size, path in enumerate(spellings):
+        commit(adapter, {path: size})
+    eventually("a warning names the other spelling", True, lambda: "max-size" in adapter.log())
+    commit(adapter, dict.fromkeys(spellings))
 
     mentions(refused("rejected", try_change(adapter, {note: "fine", "limits/pool": "thirty"})), "limits/pool.*integer")
     trial.cluster.call("PUT", f"/v1/config-freezes?prefix={trial.app}/prod/&comment=sale")
@@ -240,8 +245,8 @@ def guide_calls(trial: Trial) -> None:
     example = trial.program("calls", [])
     for line in ("committed in revision", "indexing in term", "report for 2", "10.0.0.7:8080", "the unit test has passed"):
         eventually(f"the examples have printed '{line}'", True, lambda: line in example.messages())  # noqa: B023
-    expect("the flag", True, trial.cluster.call("GET", f"/v1/config/{trial.app}/checkout"))
-    eventually("the singleton's write", {f"{trial.app}/state": "building"}, trial.stored_keys)
+    expect("the flag", True, trial.cluster.call("GET", f"/v1/config/{trial.app}/prod/checkout"))
+    eventually("the singleton's write", {f"{trial.app}/index": "building"}, trial.stored_keys)
 
 
 COORDINATION_CASES = (kills_and_pauses, operator_interferes, orderly_handover, cluster_wide, missing_permissions, guide_calls)

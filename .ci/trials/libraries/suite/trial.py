@@ -31,7 +31,7 @@ class Trial:
     def prepare(self) -> None:
         self.directory.mkdir()
         permissions = [f"read {kind} {app}/*" for kind in ("config", "secret") for app in (self.app, "application", "orders")]
-        owned = ("key {}/*", "lock {}", "lock {}-job", "key once-per/{}-job", "key services/{}/*")
+        owned = ("key {}/*", "lock {}", "lock {}-*", "key once-per/{}-*", "key services/{}/*")
         permissions += [f"{verb} {what.format(self.app)}" for verb in ("read", "write") for what in owned]
         permissions += [f"write config {prefix}/*" for prefix in (self.app, "limits")]
         self.cluster.call("PUT", f"/v1/access/roles/{self.app}", {"permissions": permissions})

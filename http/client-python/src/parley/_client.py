@@ -1,5 +1,6 @@
 """The entry point of the library."""
 
+import inspect
 import weakref
 from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime, timedelta
@@ -122,6 +123,7 @@ class Client:
         and campaigns again. A leader that has died is replaced after `ttl` seconds.
         """
         check_name("a singleton's name", name)
+        _check_parameters(function, "term")
         return self._own(Singleton(self._cluster, name, synchronous(function), _check_ttl(ttl)))
 
     def once_per(
@@ -129,6 +131,7 @@ class Client:
     ) -> Task:
         """Runs the job on one instance, at most once in each period. The job gets the period's start and the term."""
         check_name("a job's name", name)
+        _check_parameters(job, "start", "term")
         seconds = period.total_seconds() if isinstance(period, timedelta) else period
         if not 1 <= seconds <= 366 * 86_400 or seconds % 1:
             raise ValueError(f"the period must be whole seconds, from 1 second to 366 days, not {period}")
@@ -168,6 +171,16 @@ class Client:
 
     def __exit__(self, *_: object) -> None:
         self.close()
+
+
+def _check_parameters(function: Callable[..., object], *names: str) -> None:
+    """Otherwise the mistake would show only when this instance leads, and would use up a job's period."""
+    try:
+        inspect.signature(function, follow_wrapped=False).bind(*names)
+    except ValueError:
+        pass  # Some built-in functions have no signature.
+    except TypeError:
+        raise TypeError(f"the function must take the arguments ({', '.join(names)})") from None
 
 
 def _check_ttl(ttl: float) -> float:

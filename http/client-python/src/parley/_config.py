@@ -1,6 +1,7 @@
 """Changes of the configuration, on which the nodes vote."""
 
 import json
+import logging
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
@@ -9,6 +10,8 @@ from ._errors import ParleyError
 from ._failover import Cluster
 from ._keys import locate, write_headers
 from ._lock import Lock
+
+_log = logging.getLogger("parley")
 
 _NO_VALUE: Any = object()
 _VOTE_TIMEOUT = 5.0
@@ -26,6 +29,8 @@ class Commit:
     revision: int
     pending: tuple[str, ...]
     """With `wait_for_all`, the nodes that did not confirm in time. The change is committed nevertheless."""
+    warnings: tuple[str, ...] = ()
+    """What the node finds suspicious, such as a second spelling of a name. The library also logs these."""
 
 
 class Config:
@@ -67,6 +72,9 @@ class Config:
         if isinstance(delete, str):
             raise TypeError("delete must be a list of paths")
         values = {path: value} if isinstance(path, str) else path
+        for name in values:
+            if name.endswith("/"):
+                raise ValueError(f"the path {name} must end with a name, not with a slash")
         changes = [{"path": name, "value": each} for name, each in values.items()]
         changes += [{"path": name, "delete": True} for name in delete]
         release: dict[str, object] = {"changes": changes, "comment": comment}
@@ -77,7 +85,10 @@ class Config:
         timeout = min(_VOTE_TIMEOUT, self._cluster.timeout / 2)
         target = f"/v1/config-releases?applied={'all' if wait_for_all else 'none'}&timeout={round(timeout * 1000)}ms"
         result = self._cluster.send("POST", target, write_headers(if_revision, lock), body, attempt=timeout + 1).json()
-        return Commit(result["revision"], tuple(result.get("pending", ())))
+        warnings = tuple(warning["message"] for warning in result.get("warnings", ()))
+        for warning in warnings:
+            _log.warning("committed revision %d with a warning: %s", result["revision"], warning)
+        return Commit(result["revision"], tuple(result.get("pending", ())), warnings)
 
     def delete(self, path: str, **options: Any) -> Commit:
         """Deletes an entry if it exists. The options are those of `set_cluster_wide`."""

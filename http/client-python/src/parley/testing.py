@@ -13,7 +13,7 @@ T = TypeVar("T")
 
 
 class FakeBinding(Binding[T]):
-    """A binding of given values, which may be nested or have dotted names. Its options are those of `Client.bind`."""
+    """A binding of given values, nested or named like `db.pool` or `db/pool`. It has the options of `bind`."""
 
     rejections: list[str]
     """The reasons that the program has passed to `reject`."""
@@ -34,6 +34,12 @@ class FakeBinding(Binding[T]):
     def set(self, values: Mapping[str, Any]) -> None:
         """Replaces all values. If the program rejects them, this raises ConfigError, and the previous values stay."""
         tree = json.loads(json.dumps(dict(values), allow_nan=False))
+        for path in [name for name in tree if "/" in name]:
+            *sections, name = path.split("/")
+            section = tree
+            for key in sections:
+                section = section.setdefault(key, {})
+            section[name] = tree.pop(path)
         try:
             value = self._convert(tree if self._is_typed else flatten(tree), {})
             if self._on_change:
