@@ -53,11 +53,19 @@ type Error struct {
 	Status int    // the HTTP status with which a node refused the request, or 0
 	Type   string // the kind of that refusal, such as "quota-exceeded"
 
-	MissingPermission string   // what a denied request needs, such as "write config features/checkout"
-	Violations        []string // what a schema or a node objects to in a change of the configuration
+	MissingPermission string // what a denied request needs, such as "write config features/checkout"
 
-	cause   error
-	inDoubt bool // a write may have been applied
+	cause      error
+	inDoubt    bool      // a write may have been applied
+	violations *[]string // a slice would keep programs from comparing errors with ==
+}
+
+// Violations returns what a schema or a node objects to in a change of the configuration.
+func (e *Error) Violations() []string {
+	if e.violations == nil {
+		return nil
+	}
+	return *e.violations
 }
 
 func (e *Error) Error() string {
@@ -107,7 +115,7 @@ func refusal(node string, status int, body []byte) *Error {
 		Status:            status,
 		Type:              kind,
 		MissingPermission: problem.Missing,
-		Violations:        violations,
+		violations:        &violations,
 		cause: fmt.Errorf("%s responded with %d %s: %s",
 			node, status, cmp.Or(kind, http.StatusText(status)), problem.Detail),
 	}
