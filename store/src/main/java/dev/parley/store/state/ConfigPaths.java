@@ -13,7 +13,9 @@ import dev.parley.store.rollout.PathTrail;
 import dev.parley.store.view.LimitCheck;
 import dev.parley.store.view.Rollouts;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -22,10 +24,14 @@ import java.util.stream.Stream;
 
 /** Paths as they will stand after some changes: no entry can be below another, or there would be no tree of them. */
 final class ConfigPaths {
+    /** From this number of changes on, one look at each folder usually saves a look at each of its paths. */
+    private static final int MANY_CHANGES = 64;
+
     private final MapView view;
     private final long revision;
     private final NavigableMap<Key, Boolean> changed = new TreeMap<>();
     private final TreeSet<Key> putPaths = new TreeSet<>();
+    private final Map<Key, Boolean> clearFolders = new HashMap<>();
 
     ConfigPaths(MapView view, long revision, List<ConfigChange> changes) {
         this.view = view;
@@ -36,7 +42,24 @@ final class ConfigPaths {
 
     /** An entry above or below the path. */
     Optional<Key> inTheWayOf(Key path) {
-        return above(path).stream().filter(this::exists).findFirst().or(() -> below(path));
+        List<Key> above = above(path);
+        if (changed.size() >= MANY_CHANGES
+                && !above.isEmpty()
+                && clearFolders.computeIfAbsent(above.getLast(), this::isClear)) {
+            return putBelow(path);
+        }
+        return above.stream()
+                .filter(this::exists)
+                .findFirst()
+                .or(() -> putBelow(path))
+                .or(() -> unchangedBelow(path));
+    }
+
+    /** Whether only the changes below a folder can be in the way of a path in that folder. */
+    private boolean isClear(Key folder) {
+        return !exists(folder)
+                && above(folder).stream().noneMatch(this::exists)
+                && unchangedBelow(folder).isEmpty();
     }
 
     private static List<Key> above(Key path) {
@@ -59,15 +82,18 @@ final class ConfigPaths {
         return put != null ? put : view.liveAt(Keyspace.CONFIG, path, revision).isPresent();
     }
 
-    private Optional<Key> below(Key path) {
+    private Optional<Key> putBelow(Key path) {
         KeyRange range = rangeBelow(path);
         if (range.start().size() > Key.SIZE_BYTES_MAX) {
             return Optional.empty();
         }
-        Optional<Key> put =
-                Optional.ofNullable(putPaths.ceiling(new Key(range.start()))).filter(range::contains);
-        if (put.isPresent()) {
-            return put;
+        return Optional.ofNullable(putPaths.ceiling(new Key(range.start()))).filter(range::contains);
+    }
+
+    private Optional<Key> unchangedBelow(Key path) {
+        KeyRange range = rangeBelow(path);
+        if (range.start().size() > Key.SIZE_BYTES_MAX) {
+            return Optional.empty();
         }
         List<Key> found = new ArrayList<>(1);
         view.scan(Keyspace.CONFIG, range, revision, false, (key, live) -> {

@@ -33,7 +33,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -328,6 +330,37 @@ final class ConfigHandlerTest {
         assertEquals("2", value("a"));
         propose(put("ab", "3"));
         assertEquals("3", value("ab"), "a path that only begins alike is not below");
+    }
+
+    @Test
+    void aLargeReleaseMeetsTheSameConflictsAsASmallOne() {
+        members(1);
+        propose(put("a", "1"), put("b/a", "1"), put("b/b/a", "1"), put("c/a/a/a", "1"));
+        var random = new Random(81);
+        int conflicts = 0;
+        for (int round = 0; round < 1_000; round++) {
+            var small = Stream.generate(() -> String.join(
+                            "/",
+                            random.ints(1 + random.nextInt(4), 'a', 'd')
+                                    .mapToObj(Character::toString)
+                                    .toList()))
+                    .distinct()
+                    .limit(5)
+                    .map(path -> random.nextBoolean() ? put(path, "2") : delete(path))
+                    .toList();
+            var large = new ArrayList<>(small);
+            for (int i = 0; i < 100; i++) {
+                large.add(put("unrelated/" + i, "2"));
+            }
+            var ofSmall = new ConfigPaths(script.map, script.revision(), small);
+            var ofLarge = new ConfigPaths(script.map, script.revision(), large);
+            for (var change : small) {
+                assertEquals(ofSmall.inTheWayOf(change.path()), ofLarge.inTheWayOf(change.path()), small::toString);
+                conflicts += ofSmall.inTheWayOf(change.path()).isPresent() ? 1 : 0;
+            }
+        }
+        assertEquals("1", value("a"));
+        assertTrue(conflicts > 500 && conflicts < 4_500, conflicts + " conflicts");
     }
 
     @Test

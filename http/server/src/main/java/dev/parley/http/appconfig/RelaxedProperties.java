@@ -1,6 +1,7 @@
 package dev.parley.http.appconfig;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,13 +18,14 @@ import java.util.stream.Stream;
 final class RelaxedProperties {
     private final List<Scalar> scalars = new ArrayList<>();
     private final List<Clash> clashes = new ArrayList<>();
+    private final Map<String, String> propertiesByName = new HashMap<>();
 
     RelaxedProperties(List<ConfigLine> lines) {
         List<ConfigLine> kept = withListsReplaced(lines);
-        Map<String, List<ConfigLine>> spellings = ConfigLine.group(kept, SettingNames::property);
+        Map<String, List<ConfigLine>> spellings = ConfigLine.group(kept, this::property);
         for (ConfigLine line : kept) {
-            ConfigLine strongest = Objects.requireNonNull(spellings.get(SettingNames.property(line.name())))
-                    .getFirst();
+            ConfigLine strongest =
+                    Objects.requireNonNull(spellings.get(property(line.name()))).getFirst();
             scalars.add((strongest.rank() > line.rank() ? strongest : line).named(line.name()));
             if (!line.hasValueOf(strongest)) {
                 clashes.add(new Clash(Clash.Kind.SPRING_PROPERTY, strongest.source(), line.source()));
@@ -31,13 +33,17 @@ final class RelaxedProperties {
         }
     }
 
+    /** Each name is needed three times, and splitting it into words is the largest cost here. */
+    private String property(String name) {
+        return propertiesByName.computeIfAbsent(name, SettingNames::property);
+    }
+
     /** A list is replaced as a whole, however the stronger layer spells its name. The weaker spelling gets the new elements. */
     private List<ConfigLine> withListsReplaced(List<ConfigLine> lines) {
         Set<String> replaced = new HashSet<>();
         List<ConfigLine> copies = new ArrayList<>();
         var budget = new ExpansionBudget();
-        for (List<ConfigLine> setting : ConfigLine.group(
-                        lines, name -> SettingNames.property(PropertyNames.withoutIndex(name)))
+        for (List<ConfigLine> setting : ConfigLine.group(lines, name -> property(PropertyNames.withoutIndex(name)))
                 .values()) {
             if (setting.stream().allMatch(line -> line.startedList().isEmpty())) {
                 continue;
