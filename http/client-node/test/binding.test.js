@@ -96,7 +96,7 @@ describe("a binding", { concurrency: true }, () => {
   })) {
     it(`never confirms or caches a roll-out, and rejects it, if the health check ${how}`, async (t) => {
       const node = await configNode(t);
-      const cacheFile = temporaryFile(t, "cache");
+      const cacheFile = temporaryFile("cache");
       let checks = 0;
       const { seen } = await bind(t, node, { cacheFile, healthCheck: () => (checks++, fail()) });
       node.roll({ pool: 5000 });
@@ -152,7 +152,7 @@ describe("a binding", { concurrency: true }, () => {
 
   it("starts from a private cache during an outage, and catches up", async (t) => {
     const node = await configNode(t);
-    const cacheFile = temporaryFile(t, "new/cache");
+    const cacheFile = temporaryFile("new/cache");
     await (await bind(t, node, { cacheFile })).client.close();
     assert.equal(fs.statSync(cacheFile).mode & 0o777, 0o600);
     const { handle } = node;
@@ -166,7 +166,7 @@ describe("a binding", { concurrency: true }, () => {
 
   it("deletes the cache while access is denied, and keeps running", async (t) => {
     const node = await configNode(t);
-    const cacheFile = temporaryFile(t, "cache");
+    const cacheFile = temporaryFile("cache");
     const { config } = await bind(t, node, { cacheFile });
     const { handle } = node;
     node.handle = () => problem(401, "unauthenticated");
@@ -180,7 +180,7 @@ describe("a binding", { concurrency: true }, () => {
 
   it("keeps its values and its cache when the application vanishes, also across a restart", async (t) => {
     const node = await configNode(t);
-    const cacheFile = temporaryFile(t, "cache");
+    const cacheFile = temporaryFile("cache");
     const { client, seen } = await bind(t, node, { cacheFile });
     node.set({}, "application, profile:prod");
     await eventually(() => node.said("rejected"));

@@ -53,9 +53,13 @@ function clientOf(t, nodes, options) {
   return Object.assign(client, { warnings });
 }
 
-function temporaryFile(t, name) {
+// A test's own hook would run before the hook that closes its client, which may still be writing a cache.
+const directories = [];
+process.on("exit", () => directories.forEach((directory) => fs.rmSync(directory, { recursive: true, force: true })));
+
+function temporaryFile(name) {
   const directory = fs.mkdtempSync(path.join(os.tmpdir(), "parley-"));
-  t.after(() => fs.rmSync(directory, { recursive: true, force: true }));
+  directories.push(directory);
   return path.join(directory, name);
 }
 

@@ -85,7 +85,7 @@ describe("requests", { concurrency: true }, () => {
 
   it("read the access file each time, and never quote it", async (t) => {
     const node = await fakeNode(t, written);
-    const accessFile = temporaryFile(t, "access");
+    const accessFile = temporaryFile("access");
     const client = clientOf(t, [node], { accessFile });
     for (const line of ["Authorization: Bearer parley_one\n", "eyJh.eyJi.c2ln"]) {
       fs.writeFileSync(accessFile, line);
@@ -106,7 +106,7 @@ describe("requests", { concurrency: true }, () => {
 
   it("trust only the CA file, and fail at once with a wrong one", async (t) => {
     const [right, wrong] = ["right", "wrong"].map((name) => {
-      const file = temporaryFile(t, name);
+      const file = temporaryFile(name);
       const options =
         "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=node -addext subjectAltName=IP:127.0.0.1";
       execFileSync("openssl", [...options.split(" "), "-keyout", `${file}.key`, "-out", file], { stdio: "pipe" });
@@ -213,7 +213,7 @@ describe("a watch", { concurrency: true }, () => {
 
 it("trusts an intermediate authority without its root, but not its sibling", async (t) => {
   const issue = (name, issuer) => {
-    const file = temporaryFile(t, name);
+    const file = temporaryFile(name);
     const request = `req -x509 -newkey ed25519 -nodes -subj /CN=${name} -addext subjectAltName=IP:127.0.0.1`.split(" ");
     const signing = issuer ? ["-CA", issuer, "-CAkey", `${issuer}.key`] : [];
     execFileSync("openssl", [...request, ...signing, "-keyout", `${file}.key`, "-out", file], { stdio: "pipe" });

@@ -34,7 +34,7 @@ console.log(config.current.pool, createRequire(import.meta.url)("parley-client")
 await parley.close();`;
 
 it("the installed package works with import, require and TypeScript, and lets the process end", async (t) => {
-  const cwd = path.dirname(temporaryFile(t, "package.json"));
+  const cwd = path.dirname(temporaryFile("package.json"));
   const run = (program, ...args) => promisify(execFile)(program, args, { cwd, timeout: 60_000 });
   const files = { "package.json": "{}", "program.mjs": PROGRAM, "consumer.mts": CONSUMER, "consumer.cts": CONSUMER };
   for (const [name, text] of Object.entries(files)) fs.writeFileSync(path.join(cwd, name), text);
@@ -53,7 +53,7 @@ it("a bundle in either module format runs alone, and reports its exit", async (t
   const contents = `import { Client } from "./src/client.js";
     new Client({ endpoints: [process.argv[2]] }).bind("orders").then(() => process.exit(0));`;
   for (const [format, name] of Object.entries({ esm: "bundle.mjs", cjs: "bundle.cjs" })) {
-    const outfile = temporaryFile(t, name);
+    const outfile = temporaryFile(name);
     await esbuild.build({ stdin: { contents, resolveDir: library }, bundle: true, platform: "node", format, outfile });
     const node = await fakeNode(t, () => ({ headers: { etag: '"1"', "parley-stable": false }, body: { pool: 20 } }));
     await promisify(execFile)(process.execPath, [outfile, node.url], { timeout: 60_000 });

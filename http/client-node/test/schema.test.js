@@ -27,7 +27,7 @@ for (const weaker of [10, "unset"]) {
       headers: { etag: '"1"', "parley-stable": true, "parley-revision": 5 },
       body: query.get("as") === "explain" ? { values } : { ...layers._base, ...layers.prod },
     }));
-    const options = { profiles: ["prod"], schema, cacheFile: temporaryFile(t, "cache") };
+    const options = { profiles: ["prod"], schema, cacheFile: temporaryFile("cache") };
     const expected = { mainPool: { maxSize: 20, minSize: 1, hostNames: ["c"] }, units: { Mb: 1, MB: 8 } };
     assert.deepEqual((await clientOf(t, [node]).bind("orders", options)).current, expected);
     node.stop();
