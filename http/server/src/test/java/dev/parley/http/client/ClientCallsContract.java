@@ -310,7 +310,7 @@ abstract class ClientCallsContract {
     void closingAClientEndsAllThatItHolds() {
         ParleyClient other = client();
         ParleyClient parley = client();
-        parley.lock("printer", Duration.ZERO).orElseThrow();
+        assertTrue(parley.lock("printer", Duration.ZERO).isPresent());
         parley.keys().put("session", Value.of("open"), parley.lease(Duration.ofHours(1)));
         parley.register("orders", "a:1");
         parley.group("workers").join("w1", 4);
