@@ -79,13 +79,13 @@ public final class TrainCommand extends BaseCommand implements Runnable {
                 keepBusy(endpoint, node.address(), busy.dividedBy(2));
             }
         }
-        trainCluster(busy.dividedBy(4));
+        trainCluster(busy.dividedBy(2));
         trainSecureNode(busy.dividedBy(4));
     }
 
     /** With what clients do most, in turn, because methods that see only one kind of call are compiled for that kind. */
     private void keepBusy(Endpoint endpoint, InetSocketAddress address, Duration time) {
-        BenchPlan plan = plan(address, time.dividedBy(7 * ROUNDS), BenchAccess.OPEN);
+        BenchPlan plan = plan(List.of(address), time.dividedBy(7 * ROUNDS), BenchAccess.OPEN);
         for (int round = 0; round < ROUNDS; round++) {
             for (Workload workload : List.of(Workload.PUT, Workload.GET, Workload.MIXED)) {
                 Bench.run(plan.with(workload, CONNECTIONS, plan.duration()), round, System::nanoTime);
@@ -111,8 +111,9 @@ public final class TrainCommand extends BaseCommand implements Runnable {
             if (time.isZero()) {
                 return;
             }
-            BenchPlan plan = plan(nodes.address(), time.dividedBy(4), BenchAccess.OPEN);
+            BenchPlan plan = plan(nodes.addresses(), time.dividedBy(6), BenchAccess.OPEN);
             putAndGet(plan, CONNECTIONS);
+            putAndGet(plan.by(Protocol.GRPC), CONNECTIONS);
             // A single client makes the most log entries and read indexes, whose code would otherwise not count as hot.
             putAndGet(plan.by(Protocol.GRPC), 1);
         }
@@ -133,7 +134,7 @@ public final class TrainCommand extends BaseCommand implements Runnable {
                         Optional.of(
                                 ClientTls.context(Optional.of(security.authority()), Optional.empty(), Instant.now())));
                 if (time.isPositive()) {
-                    putAndGet(plan(node.address(), time.dividedBy(2), access), CONNECTIONS);
+                    putAndGet(plan(node.addresses(), time.dividedBy(2), access), CONNECTIONS);
                     repeatHandshakes(node.address(), access.tls().orElseThrow(), time);
                 }
             }
@@ -175,9 +176,9 @@ public final class TrainCommand extends BaseCommand implements Runnable {
         }
     }
 
-    private static BenchPlan plan(InetSocketAddress address, Duration time, BenchAccess access) {
+    private static BenchPlan plan(List<InetSocketAddress> targets, Duration time, BenchAccess access) {
         return new BenchPlan(
-                List.of(address),
+                targets,
                 Protocol.PARLEY,
                 Workload.PUT,
                 CONNECTIONS,

@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 final class TrainingNodes implements AutoCloseable {
     private final List<Node> nodes = new ArrayList<>();
     private final HttpSettings http;
+    private final List<InetSocketAddress> addresses;
     private final String secret;
 
     /**
@@ -40,6 +41,10 @@ final class TrainingNodes implements AutoCloseable {
                 })
                 .toList();
         http = configs.getFirst().http();
+        addresses = configs.stream()
+                .map(NodeConfig::http)
+                .map(each -> new InetSocketAddress(each.address(), each.port()))
+                .toList();
         secret = configs.getFirst().secret().orElseThrow();
         try {
             configs.forEach(config -> nodes.add(Node.open(config, BuildVersion.text(), NodeEnvironment.real())));
@@ -57,7 +62,11 @@ final class TrainingNodes implements AutoCloseable {
 
     /** Of the first one. */
     InetSocketAddress address() {
-        return new InetSocketAddress(http.address(), http.port());
+        return addresses.getFirst();
+    }
+
+    List<InetSocketAddress> addresses() {
+        return addresses;
     }
 
     String secret() {
