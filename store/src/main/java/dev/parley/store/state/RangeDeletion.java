@@ -20,6 +20,9 @@ import java.util.Optional;
  * @param more whether it leaves some
  */
 record RangeDeletion(BatchContext run, KeyRange range, Deletion deletion, QuotaBook.Growth growth, boolean more) {
+    /** A scan passes a few deleted keys faster than it looks up an empty range, and a queue would leave one such range for each job. */
+    private static final int REPORTED_KEYS_MIN = 64;
+
     /** Empty when one of the keys is in a lease. */
     static Optional<RangeDeletion> of(BatchContext run, KeyRange range) {
         Deletion deletion = run.beginDeletion();
@@ -52,6 +55,8 @@ record RangeDeletion(BatchContext run, KeyRange range, Deletion deletion, QuotaB
         if (!changes.isEmpty()) {
             growth.apply();
             run.commit(author, deletion);
+        }
+        if (changes.size() >= REPORTED_KEYS_MIN) {
             run.map().emptied(Keyspace.KV, emptied(changes.getLast().key()), run.revision());
         }
         return more

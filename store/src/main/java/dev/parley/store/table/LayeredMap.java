@@ -50,6 +50,12 @@ final class LayeredMap implements MapView {
 
     @Override
     public void scan(Keyspace keyspace, KeyRange range, long revision, boolean reverse, Visitor visitor) {
+        Optional<Key> only = range.onlyKey();
+        if (only.isPresent()) {
+            // A scan searches every table, whereas a lookup stops at the first version and uses the Bloom filters.
+            liveAt(keyspace, only.get(), revision).ifPresent(live -> visitor.visit(only.get(), live));
+            return;
+        }
         scan(
                 keyspace,
                 range,

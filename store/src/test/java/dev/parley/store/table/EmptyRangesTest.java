@@ -154,6 +154,23 @@ final class EmptyRangesTest {
         }
     }
 
+    @Test
+    void aRangeOfOneKeyIsLookedUpInsteadOfScanned() {
+        put(1, 1);
+        put(2, 2);
+        delete(1, 3);
+        var map = new LayeredMap(List.of(counted), 3, empty, DeletedRanges.NONE);
+        KeyRange one = KeyRange.single(key(1));
+
+        assertEquals(
+                List.of(key(1)),
+                Compare.scan(map, Keyspace.KV, one, 2, false, 10).stream()
+                        .map(Compare.Found::key)
+                        .toList());
+        assertEquals(List.of(), Compare.scan(map, Keyspace.KV, one, 3, false, 10));
+        assertEquals(List.of(), counted.begins);
+    }
+
     /** The first of a queue costs no more with each that was taken, though every list comes after another change. */
     @Test
     void takingTheFirstOfAQueueStaysCheap() {
