@@ -157,7 +157,9 @@ final class BatchSender {
      * longer than the last append took. Where few are expected nobody waits, because there is nothing to gain.
      */
     private static final class Rhythm {
-        private static final int FEW = 8;
+        /** This is low because clients spread their requests over the nodes, so each node sees only a part of the load. */
+        private static final int FEW = 3;
+
         private static final long AWAITED_NANOS_MAX = 4_000_000;
 
         /** About as long as an append takes when the log is near. */
