@@ -34,7 +34,8 @@ public class Request {
         private static final long serialVersionUID = 1;
 
         public ClientGone(Throwable cause) {
-            super(cause);
+            // Every cancelled stream ends this way, and nobody reads the stack trace.
+            super(String.valueOf(cause), cause, false, false);
         }
     }
 

@@ -6,14 +6,12 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.eclipse.jetty.server.ConnectionMetaData;
 
 /**
  * Builds and sends the small responses of one connection on a single thread. The replica answers many calls at once, and their responses
  * then share a write to the socket, which costs more than everything else in a small call. Thread-safe.
  */
 final class GrpcBatches {
-    private static final String ATTRIBUTE = GrpcBatches.class.getName();
     private static final int BATCH_MAX = 32;
 
     /** The time that Jetty takes to assemble a write grows with the square of its frames. */
@@ -28,16 +26,6 @@ final class GrpcBatches {
 
     private final Queue<Task> tasks = new ConcurrentLinkedQueue<>();
     private final AtomicInteger waiting = new AtomicInteger();
-
-    /** Two threads may race to create the instance; a second one only makes some batches smaller. */
-    static GrpcBatches of(ConnectionMetaData connection) {
-        if (connection.getAttribute(ATTRIBUTE) instanceof GrpcBatches known) {
-            return known;
-        }
-        var created = new GrpcBatches();
-        connection.setAttribute(ATTRIBUTE, created);
-        return created;
-    }
 
     void add(Task task) {
         tasks.add(task);

@@ -2,7 +2,12 @@ package dev.parley.http.server;
 
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.MetaData;
+import org.eclipse.jetty.http2.SessionContainer;
+import org.eclipse.jetty.http2.api.server.ServerSessionListener;
+import org.eclipse.jetty.http2.generator.Generator;
+import org.eclipse.jetty.http2.parser.ServerParser;
 import org.eclipse.jetty.http2.server.HTTP2CServerConnectionFactory;
+import org.eclipse.jetty.io.ByteBufferPool;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.WindowRateControl;
@@ -29,7 +34,6 @@ final class GrpcConnections extends HTTP2CServerConnectionFactory {
         setInputBufferSize(READ_BYTES);
         setMaxConcurrentStreams(STREAMS_MAX);
         setRateControlFactory(new WindowRateControl.Factory(EVENTS_PER_SECOND_MAX));
-        setFlowControlStrategyFactory(SendWindows::new);
         setStreamIdleTimeout(-1); // with 0 that of the connection holds
     }
 
@@ -38,6 +42,36 @@ final class GrpcConnections extends HTTP2CServerConnectionFactory {
         var own = new HttpConfiguration(shared);
         own.setSendDateHeader(false);
         return own;
+    }
+
+    /** Repeats the superclass's method, which offers no way to choose the classes of the session and the connection. */
+    @Override
+    public Connection newConnection(Connector connector, EndPoint endPoint) {
+        HttpConfiguration config = getHttpConfiguration();
+        ByteBufferPool buffers = connector.getByteBufferPool();
+        var generator = new Generator(buffers, isUseOutputDirectByteBuffers(), getMaxHeaderBlockFragment());
+        generator.getHpackEncoder().setMaxHeaderListSize(config.getResponseHeaderSize());
+        var parser = new ServerParser(
+                buffers, config.getRequestHeaderSize(), getRateControlFactory().newRateControl(endPoint));
+        parser.setMaxSettingsKeys(getMaxSettingsKeys());
+
+        ServerSessionListener listener = newSessionListener(connector, endPoint);
+        var session = new GrpcServerSession(connector.getScheduler(), endPoint, parser, generator, listener);
+        session.setMaxLocalStreams(getMaxConcurrentStreams());
+        session.setMaxRemoteStreams(getMaxConcurrentStreams());
+        session.setMaxEncoderTableCapacity(getMaxEncoderTableCapacity());
+        session.setStreamIdleTimeout(getStreamIdleTimeout());
+        session.setInitialSessionRecvWindow(getInitialSessionRecvWindow());
+        session.setWriteThreshold(config.getOutputBufferSize());
+        session.setConnectProtocolEnabled(isConnectProtocolEnabled());
+        getEventListeners().forEach(session::addEventListener);
+
+        var connection = new GrpcConnection(connector, config, session, listener);
+        connection.setUseInputDirectByteBuffers(isUseInputDirectByteBuffers());
+        connection.setUseOutputDirectByteBuffers(isUseOutputDirectByteBuffers());
+        connection.addEventListener(getBean(SessionContainer.class));
+        parser.init(connection);
+        return configure(connection, connector, endPoint);
     }
 
     /** Whatever cipher TLS allows. */

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * Serves gRPC, which is what a client wants that begins with HTTP/2. Stands behind {@link ApiHandler}, which leaves these requests to it because
  * it writes and reads in ways that only HTTP/1.1 allows.
  *
- * <p>A small put, range or transaction begins on the thread that reads from the client, and {@link GrpcBatches} sends its response. Every
+ * <p>A small request for keys or leases begins on the thread that reads from the client, and {@link GrpcBatches} sends its response. Every
  * other call gets a virtual thread.
  *
  * <p>The authority of a call is not checked, see {@link AuthorityMask}. DNS rebinding needs a browser, and browsers get HTTP/1.1 here.
@@ -173,7 +173,7 @@ final class GrpcHandler extends Handler.Abstract {
                 exchange.finish(single.answer().apply(sent, exchange.scope()), end);
                 return;
             }
-            GrpcBatches batches = GrpcBatches.of(request.getConnectionMetaData());
+            GrpcBatches batches = GrpcConnection.of(request).batches();
             single.deferred().get().begin().apply(sent, exchange.scope()).thenAccept(pending -> {
                 if (pending.isBrief() && !access.isAuditWaitedFor()) {
                     batches.add(() -> prepare(pending));

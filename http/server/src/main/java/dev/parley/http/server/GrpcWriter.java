@@ -24,8 +24,6 @@ import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
-import org.eclipse.jetty.http2.HTTP2Connection;
-import org.eclipse.jetty.http2.HTTP2Session;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -64,6 +62,7 @@ final class GrpcWriter {
     private final Response response;
     private final EndPoint endPoint;
     private final SendWindows windows;
+    private final BandwidthPings pings;
     private final IntSupplier connectionWindow;
     private final int stream;
     private final LongSupplier nanos;
@@ -80,9 +79,10 @@ final class GrpcWriter {
     GrpcWriter(Request request, Response response, LongSupplier nanos, IntConsumer answered, Runnable lost) {
         this.request = request;
         this.response = response;
-        var connection = (HTTP2Connection) request.getConnectionMetaData().getConnection();
+        GrpcConnection connection = GrpcConnection.of(request);
         this.endPoint = connection.getEndPoint();
-        HTTP2Session session = connection.getSession();
+        GrpcServerSession session = connection.getSession();
+        this.pings = session.pings();
         this.windows = (SendWindows) session.getFlowControlStrategy();
         this.connectionWindow = session::getSendWindow;
         this.stream = Integer.parseInt(request.getId());
@@ -122,6 +122,7 @@ final class GrpcWriter {
 
     private void start(ByteBuffer bytes, boolean isLast, Callback written) {
         int size = bytes.remaining();
+        pings.onSend(size);
         response.write(isLast, bytes, Callback.from(() -> windows.written(stream, size), written));
     }
 

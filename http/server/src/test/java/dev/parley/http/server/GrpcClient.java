@@ -19,6 +19,8 @@ import org.eclipse.jetty.http.HttpURI;
 import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.http.MetaData;
 import org.eclipse.jetty.http2.ErrorCode;
+import org.eclipse.jetty.http2.HTTP2Session;
+import org.eclipse.jetty.http2.HTTP2Stream;
 import org.eclipse.jetty.http2.api.Session;
 import org.eclipse.jetty.http2.api.Stream;
 import org.eclipse.jetty.http2.client.HTTP2Client;
@@ -27,6 +29,7 @@ import org.eclipse.jetty.http2.frames.HeadersFrame;
 import org.eclipse.jetty.http2.frames.ResetFrame;
 import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.Promise;
 import org.eclipse.jetty.util.component.LifeCycle;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 
@@ -76,6 +79,23 @@ public final class GrpcClient implements AutoCloseable {
         return call(rpc, token.isEmpty() ? headers : headers.put("token", token));
     }
 
+    /** Sends the headers and the only message together, as etcd's Go client does. */
+    public Call callInOneWrite(String rpc, String token, Message message) throws Exception {
+        HttpFields headers =
+                HttpFields.build().put("content-type", "application/grpc").put("token", token);
+        var request = new MetaData.Request("POST", HttpURI.from(address + "/" + rpc), HttpVersion.HTTP_2, headers);
+        byte[] content = message.toByteArray();
+        ByteBuffer framed = ByteBuffer.allocate(5 + content.length);
+        framed.put((byte) 0).putInt(content.length).put(content).flip();
+        var frames =
+                new HTTP2Stream.FrameList(new HeadersFrame(request, null, false), new DataFrame(framed, true), null);
+        var opened = new Promise.Completable<Stream>();
+        Call call = new Call();
+        ((HTTP2Session) session).newStream(frames, opened, call);
+        call.stream = opened.get(1, TimeUnit.MINUTES);
+        return call;
+    }
+
     Call call(String path, HttpFields headers) throws Exception {
         return call(HttpURI.from(address + "/" + path), headers);
     }
@@ -114,6 +134,10 @@ public final class GrpcClient implements AutoCloseable {
 
     /** The headers and the message of one call. */
     static byte[] rawStream(int stream, String path, Message request) {
+        return rawStream(stream, path, request, true);
+    }
+
+    static byte[] rawStream(int stream, String path, Message request, boolean isLast) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         ByteArrayOutputStream head = new ByteArrayOutputStream();
         List<String> fields = List.of(
@@ -140,7 +164,7 @@ public final class GrpcClient implements AutoCloseable {
         frame(
                 all,
                 0,
-                1,
+                isLast ? 1 : 0,
                 stream,
                 message.put((byte) 0).putInt(content.length).put(content).array());
         return all.toByteArray();

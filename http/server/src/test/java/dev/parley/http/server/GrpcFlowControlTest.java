@@ -1,6 +1,8 @@
 package dev.parley.http.server;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -153,6 +155,57 @@ class GrpcFlowControlTest {
             }
         }
         assertEquals(expected, answered);
+    }
+
+    @Test
+    void everyBandwidthPingIsAcknowledged() throws IOException {
+        var requests = new ByteArrayOutputStream();
+        requests.writeBytes(GrpcClient.rawPreface(1 << 20));
+        byte[] payload =
+                ByteBuffer.allocate(Long.BYTES).putLong(BandwidthPings.PAYLOAD).array();
+        for (int i = 0; i < 3; i++) {
+            GrpcClient.frame(requests, FrameType.PING.getType(), 0, 0, payload);
+        }
+        try (Socket socket = new Socket("127.0.0.1", server.port())) {
+            socket.setSoTimeout(30_000);
+            requests.writeTo(socket.getOutputStream());
+            var in = new DataInputStream(socket.getInputStream());
+            for (int i = 0; i < 3; i++) {
+                assertArrayEquals(
+                        payload, skipWithoutResetTo(FrameType.PING, in).payload());
+            }
+        }
+    }
+
+    /** etcd's Go client ends each single renewal this way. */
+    @Test
+    void aCancelledStreamIsNotResetInReturn() throws IOException {
+        Message renewal = LeaseKeepAliveRequest.newBuilder().setID(7).build();
+        byte[] cancel = ByteBuffer.allocate(Integer.BYTES)
+                .putInt(ErrorCode.CANCEL_STREAM_ERROR.code)
+                .array();
+        try (Socket socket = new Socket("127.0.0.1", server.port())) {
+            socket.setSoTimeout(30_000);
+            var in = new DataInputStream(socket.getInputStream());
+            var requests = new ByteArrayOutputStream();
+            requests.writeBytes(GrpcClient.rawPreface(1 << 20));
+            for (int stream = 1; stream < 100; stream += 2) {
+                requests.writeBytes(GrpcClient.rawStream(stream, "/etcdserverpb.Lease/LeaseKeepAlive", renewal, false));
+                requests.writeTo(socket.getOutputStream());
+                assertEquals(stream, skipWithoutResetTo(FrameType.DATA, in).stream());
+                requests.reset();
+                GrpcClient.frame(requests, FrameType.RST_STREAM.getType(), 0, stream, cancel);
+            }
+        }
+    }
+
+    private static RawFrame skipWithoutResetTo(FrameType wanted, DataInputStream in) throws IOException {
+        RawFrame frame;
+        do {
+            frame = RawFrame.read(in);
+            assertNotEquals(FrameType.RST_STREAM, frame.type());
+        } while (frame.type() != wanted);
+        return frame;
     }
 
     private record RawFrame(FrameType type, boolean endsStream, int stream, byte[] payload) {
