@@ -65,10 +65,15 @@ final class Headers {
         long now = node.environment().nanos().getAsLong();
         Term last = term;
         if (!last.known() || now - last.readNanos() > TERM_KNOWN_NANOS) {
-            last = new Term(Math.max(last.number(), currentTerm()), now, true);
-            term = last;
+            return raiseTerm(currentTerm(), now);
         }
         return last.number();
+    }
+
+    private synchronized long raiseTerm(long current, long nowNanos) {
+        var raised = new Term(Math.max(term.number(), current), nowNanos, true);
+        term = raised;
+        return raised.number();
     }
 
     private long currentTerm() {
