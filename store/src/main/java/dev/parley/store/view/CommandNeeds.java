@@ -89,8 +89,9 @@ public record CommandNeeds(MapView view, long revision, String user) {
     }
 
     /** Whether this is a write of keys whose needs depend on the state, because it names a lease. */
-    public static boolean tiesKeysToLeases(Command command) {
+    public static boolean dependsOnLease(Command command) {
         return switch (command) {
+            case LeaseCommand.RevokeLease revoke -> true;
             case Command.Put put -> !leasesOf(put).isEmpty();
             case Command.Transaction transaction -> !leasesOf(transaction).isEmpty();
             case EtcdTransaction transaction -> !leasesOf(transaction).isEmpty();

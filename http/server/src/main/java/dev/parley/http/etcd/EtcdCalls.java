@@ -30,6 +30,7 @@ import dev.parley.store.data.KeyRange;
 import dev.parley.store.view.CommandNeeds;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /** Names all calls of the API, and what each takes. It touches the classes of all messages, see {@link EtcdApi}. */
 final class EtcdCalls {
@@ -42,8 +43,8 @@ final class EtcdCalls {
         StateAccess store = new StateAccess(node.replica(), node.limits(), node.access());
         Headers headers = new Headers(node);
         List<EtcdCall> all = new ArrayList<>();
-        all.addAll(keys(new KeyCalls(store, headers, new RangeReplies(node.replica(), headers))));
-        all.addAll(leases(new LeaseCalls(store, headers)));
+        all.addAll(keys(new KeyCalls(store, headers, new RangeReplies(node.replica(), headers)), store::hasRevision));
+        all.addAll(leases(new LeaseCalls(store, headers), store::hasRevision));
         all.addAll(cluster(new MemberCalls(node, store, headers), new ClusterCalls(node, store, headers)));
         all.add(EtcdCall.answers(
                 "maintenance/snapshot",
@@ -66,7 +67,7 @@ final class EtcdCalls {
         return List.copyOf(all);
     }
 
-    private static List<EtcdCall> keys(KeyCalls keys) {
+    private static List<EtcdCall> keys(KeyCalls keys, BooleanSupplier isReady) {
         String service = "etcdserverpb.KV/";
         RangeRequest range = RangeRequest.getDefaultInstance();
         CallNeeds<RangeRequest> toReadRange =
@@ -79,7 +80,7 @@ final class EtcdCalls {
                         range,
                         toReadRange,
                         keys::range,
-                        keys::isReady),
+                        isReady),
                 EtcdCall.deferred(
                         "kv/put",
                         service + "Put",
@@ -87,14 +88,15 @@ final class EtcdCalls {
                         PutRequest.getDefaultInstance(),
                         CallNeeds.ofCommands(),
                         keys::put,
-                        keys::isReady),
-                EtcdCall.single(
+                        isReady),
+                EtcdCall.deferred(
                         "kv/deleterange",
                         service + "DeleteRange",
                         "delete keys[ at <object>]",
                         DeleteRangeRequest.getDefaultInstance(),
                         CallNeeds.ofCommands(),
-                        keys::deleteRange),
+                        keys::deleteRange,
+                        isReady),
                 EtcdCall.deferred(
                         "kv/txn",
                         service + "Txn",
@@ -103,7 +105,7 @@ final class EtcdCalls {
                         // One that only reads becomes no command.
                         CallNeeds.toChange(transaction -> CommandNeeds.ofKeys(KeyRequests.transaction(transaction))),
                         keys::transaction,
-                        keys::isReady),
+                        isReady),
                 EtcdCall.single(
                         "kv/compaction",
                         service + "Compact",
@@ -120,23 +122,25 @@ final class EtcdCalls {
                         keys::rangeStream));
     }
 
-    private static List<EtcdCall> leases(LeaseCalls leases) {
+    private static List<EtcdCall> leases(LeaseCalls leases, BooleanSupplier isReady) {
         String service = "etcdserverpb.Lease/";
         return List.of(
-                EtcdCall.single(
+                EtcdCall.deferred(
                         "lease/grant",
                         service + "LeaseGrant",
                         "create a lease",
                         LeaseGrantRequest.getDefaultInstance(),
                         CallNeeds.ofCommands(),
-                        leases::grant),
-                EtcdCall.single(
+                        leases::grant,
+                        isReady),
+                EtcdCall.deferred(
                         "lease/revoke",
                         service + "LeaseRevoke",
                         "revoke a lease",
                         LeaseRevokeRequest.getDefaultInstance(),
                         CallNeeds.ofCommands(),
-                        leases::revoke),
+                        leases::revoke,
+                        isReady),
                 EtcdCall.single(
                         "lease/timetolive",
                         service + "LeaseTimeToLive",

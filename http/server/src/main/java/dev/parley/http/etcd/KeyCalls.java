@@ -18,13 +18,12 @@ import dev.parley.store.command.Outcome;
 import dev.parley.store.command.Outcome.EtcdTransactionDone;
 import dev.parley.store.command.Outcome.EtcdTransactionDone.Response;
 import dev.parley.store.command.RangeRead;
-import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Limits;
+import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.ClusterState;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,11 +45,6 @@ final class KeyCalls {
         this.ranges = ranges;
         this.store = store;
         this.headers = headers;
-    }
-
-    /** See {@link EtcdCall.Deferred#isReady}. */
-    boolean isReady() {
-        return store.hasRevision();
     }
 
     CompletableFuture<PendingReply> range(RangeRequest request, CallScope scope) {
@@ -76,7 +70,7 @@ final class KeyCalls {
                         .isPresent()
                 && put.lease().isPresent();
         if (!ordinary) {
-            return write(EtcdTransaction.of(put), scope, done -> {
+            return store.write(EtcdTransaction.of(put), scope, done -> {
                 Response.Put response = (Response.Put) only(done);
                 return KeyAnswers.put(headers.at(response.revision()), response);
             });
@@ -88,7 +82,7 @@ final class KeyCalls {
                 EtcdTransaction.CONTENT_TYPE,
                 lease == 0 ? new LeaseChoice.None() : new LeaseChoice.Existing(lease),
                 Precondition.NONE);
-        return write(command, scope, done -> switch (done.outcome()) {
+        return store.write(command, scope, done -> switch (done.outcome()) {
             case Outcome.Stored stored ->
                 PutResponse.newBuilder()
                         .setHeader(headers.at(stored.revision()))
@@ -97,53 +91,46 @@ final class KeyCalls {
         });
     }
 
-    private CompletableFuture<PendingReply> write(
-            Command command, CallScope scope, Function<StateAccess.Done, Message> response) {
-        return store.begin(command, scope, scope.timeout())
-                .thenApply(result ->
-                        new PendingReply(() -> new UnaryReply.Whole(response.apply(StateAccess.done(result))), true));
-    }
-
     private static Response only(StateAccess.Done done) {
         return ((EtcdTransactionDone) done.outcome()).responses().getFirst();
     }
 
     /** Without previous values, a range of more keys than a command deletes takes several, each with its revision. */
-    DeleteRangeResponse deleteRange(DeleteRangeRequest request, CallScope scope) {
+    CompletableFuture<PendingReply> deleteRange(DeleteRangeRequest request, CallScope scope) {
         Request.DeleteRange delete = KeyRequests.delete(request);
         if (delete.previous()) {
-            StateAccess.Done done = store.submit(EtcdTransaction.of(delete), scope);
-            Response.Deleted deleted = (Response.Deleted) only(done);
-            return KeyAnswers.deleted(headers.at(deleted.revision()), deleted);
+            return store.write(EtcdTransaction.of(delete), scope, done -> {
+                Response.Deleted deleted = (Response.Deleted) only(done);
+                return KeyAnswers.deleted(headers.at(deleted.revision()), deleted);
+            });
         }
-        return delete(delete.range(), scope);
+        Command command = new Command.DeleteRange(delete.range(), true);
+        return store.begin(command, scope, scope.timeout()).thenApply(first -> {
+            boolean continues =
+                    first instanceof Result.Decided decided && decided.outcome() instanceof Outcome.DeletedSome;
+            return new PendingReply(() -> new UnaryReply.Whole(deleteRest(command, first, scope)), !continues);
+        });
     }
 
-    private DeleteRangeResponse delete(KeyRange range, CallScope scope) {
-        Command command = new Command.DeleteRange(range, true);
+    private DeleteRangeResponse deleteRest(Command command, Result first, CallScope scope) {
+        Outcome.Done outcome = StateAccess.done(first).outcome();
         long before = 0;
-        while (true) {
-            Outcome.Done outcome;
+        while (outcome instanceof Outcome.DeletedSome(long revision, long deleted)) {
+            before += deleted;
             try {
                 outcome = store.submit(command, scope).outcome();
             } catch (EtcdFailure failure) {
                 // A timeout is etcd's only way to say that a request may have had an effect.
-                throw before == 0 ? failure : EtcdFailure.timedOut();
-            }
-            switch (outcome) {
-                case Outcome.DeletedSome(long revision, long deleted) -> before += deleted;
-                case Outcome.Deleted(long revision, long deleted) -> {
-                    if (before > 0) {
-                        LOG.atInfo()
-                                .addKeyValue("keys", before + deleted)
-                                .log("A large range was deleted in several revisions.");
-                    }
-                    return KeyAnswers.deleted(
-                            headers.at(revision), new Response.Deleted(revision, before + deleted, List.of()));
-                }
-                case Outcome.Done other -> throw StateAccess.unexpected(other);
+                throw EtcdFailure.timedOut();
             }
         }
+        if (!(outcome instanceof Outcome.Deleted(long revision, long deleted))) {
+            throw StateAccess.unexpected(outcome);
+        }
+        if (before > 0) {
+            LOG.atInfo().addKeyValue("keys", before + deleted).log("A large range was deleted in several revisions.");
+        }
+        return KeyAnswers.deleted(headers.at(revision), new Response.Deleted(revision, before + deleted, List.of()));
     }
 
     CompletableFuture<PendingReply> transaction(TxnRequest request, CallScope scope) {
@@ -157,7 +144,7 @@ final class KeyCalls {
                     .thenApply(reading -> new PendingReply(
                             () -> ranges.transaction(StateAccess.viewOf(reading), transaction, scope), false));
         }
-        return write(
+        return store.write(
                 transaction,
                 scope,
                 done -> KeyAnswers.transaction(headers.at(done.revision()), (EtcdTransactionDone) done.outcome()));

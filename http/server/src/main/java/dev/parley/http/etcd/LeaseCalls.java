@@ -3,7 +3,6 @@ package dev.parley.http.etcd;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.etcd.EtcdFailure.Code;
 import dev.parley.http.etcd.message.Empty;
-import dev.parley.http.etcd.message.HeaderResponse;
 import dev.parley.http.etcd.message.LeaseGrantRequest;
 import dev.parley.http.etcd.message.LeaseGrantResponse;
 import dev.parley.http.etcd.message.LeaseKeepAliveRequest;
@@ -48,13 +47,12 @@ final class LeaseCalls {
         this.headers = headers;
     }
 
-    LeaseGrantResponse grant(LeaseGrantRequest request, CallScope scope) {
+    CompletableFuture<PendingReply> grant(LeaseGrantRequest request, CallScope scope) {
         if (request.getTTL() > Limits.ETCD_LEASE_TTL_MAX.toSeconds()) {
             throw EtcdFailure.etcd(Code.OUT_OF_RANGE, "too large lease TTL");
         }
         Duration ttl = Duration.ofSeconds(Math.max(TTL_SECONDS_MIN, request.getTTL()));
-        StateAccess.Done done = store.submit(new EtcdGrantLease(request.getID(), ttl), scope);
-        return switch (done.outcome()) {
+        return store.write(new EtcdGrantLease(request.getID(), ttl), scope, done -> switch (done.outcome()) {
             case Outcome.LeaseGranted granted ->
                 LeaseGrantResponse.newBuilder()
                         .setHeader(headers.at(done.revision()))
@@ -62,12 +60,11 @@ final class LeaseCalls {
                         .setTTL(granted.ttl().toSeconds())
                         .build();
             case Outcome.Done other -> throw StateAccess.unexpected(other);
-        };
+        });
     }
 
-    HeaderResponse revoke(LeaseRevokeRequest request, CallScope scope) {
-        return headers.only(store.submit(new LeaseCommand.RevokeLease(request.getID()), scope)
-                .revision());
+    CompletableFuture<PendingReply> revoke(LeaseRevokeRequest request, CallScope scope) {
+        return store.write(new LeaseCommand.RevokeLease(request.getID()), scope, done -> headers.only(done.revision()));
     }
 
     /** Clients keep all their leases alive by one stream. A lease that is not there is an answer without a ttl. */

@@ -1,5 +1,6 @@
 package dev.parley.http.etcd;
 
+import com.google.protobuf.Message;
 import dev.parley.http.api.access.AccessControl;
 import dev.parley.http.api.access.CallersReplica;
 import dev.parley.http.message.Problem;
@@ -15,6 +16,7 @@ import dev.parley.store.storage.StateView;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** The replicated state, with its refusals as failures of this API. Any thread. */
 final class StateAccess {
@@ -61,6 +63,12 @@ final class StateAccess {
         CompletableFuture<Result> result = new CompletableFuture<>();
         replica(scope).submit(Submission.of(command), timeout, result::complete);
         return result;
+    }
+
+    /** Begins the only command of a {@linkplain EtcdCall.Deferred deferred} call. */
+    CompletableFuture<PendingReply> write(Command command, CallScope scope, Function<Done, Message> response) {
+        return begin(command, scope, scope.timeout())
+                .thenApply(result -> new PendingReply(() -> new UnaryReply.Whole(response.apply(done(result))), true));
     }
 
     /** @throws EtcdFailure when the command exceeds what is configured */

@@ -35,7 +35,7 @@ public record CallersReplica(Replica replica, AccessControl access, Caller calle
             cleanUp(submission, timeout, asking);
         } else if (caller != Caller.ANYBODY
                 && !Thread.currentThread().isVirtual()
-                && CommandNeeds.tiesKeysToLeases(submission.command())) {
+                && CommandNeeds.dependsOnLease(submission.command())) {
             // The owner of a lease is read from the tables, and this thread may serve many connections.
             Thread.ofVirtual().name("parley-lease-check").start(() -> submitAsCaller(submission, timeout, asking));
         } else {

@@ -4,6 +4,13 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import dev.parley.http.etcd.message.DeleteRangeRequest;
+import dev.parley.http.etcd.message.LeaseGrantRequest;
+import dev.parley.http.etcd.message.LeaseRevokeRequest;
+import dev.parley.http.etcd.message.PutRequest;
+import dev.parley.http.server.GrpcClient;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.command.AccessCommand;
 import dev.parley.store.command.Submission;
@@ -17,6 +24,7 @@ import dev.parley.store.storage.StateView;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -105,6 +113,37 @@ final class RightsOnBadDiskTest {
         assertEquals(2, enforced.send("DELETE /v1/kv/a", bob).status() / 100);
 
         assertFalse(readers.isEmpty());
+        assertEquals(Set.of(), sharedReaders);
+    }
+
+    @Test
+    void jettysOwnThreadsNeverReadTheTablesForGrpcCalls() throws Exception {
+        String header = enforced.user("bob", "read key a*", "write key a*");
+        String bob = header.substring(header.lastIndexOf(' ') + 1);
+        ByteString key = ByteString.copyFromUtf8("a");
+        sharedReaders.clear();
+        try (var client = new GrpcClient(enforced.server().port())) {
+            // The first round fills the caches, without which every call gets a thread of its own.
+            for (long lease = 1; lease <= 3; lease++) {
+                for (var call : List.<Map.Entry<String, Message.Builder>>of(
+                        Map.entry(
+                                "Lease/LeaseGrant",
+                                LeaseGrantRequest.newBuilder().setID(lease).setTTL(600)),
+                        Map.entry("KV/Put", PutRequest.newBuilder().setKey(key).setLease(lease)),
+                        Map.entry(
+                                "KV/DeleteRange",
+                                DeleteRangeRequest.newBuilder().setKey(key)),
+                        Map.entry(
+                                "Lease/LeaseRevoke",
+                                LeaseRevokeRequest.newBuilder().setID(lease)))) {
+                    var sent = client.callInOneWrite(
+                            "etcdserverpb." + call.getKey(),
+                            bob,
+                            call.getValue().build());
+                    assertEquals("0", sent.end().get("grpc-status"), call.getKey());
+                }
+            }
+        }
         assertEquals(Set.of(), sharedReaders);
     }
 
