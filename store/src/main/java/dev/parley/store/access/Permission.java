@@ -43,10 +43,6 @@ public record Permission(Verb verb, AccessKind kind, KeyRange range, Optional<St
                 : ProfilePaths.isInLayerOf(profile.get(), names);
     }
 
-    Permission withProfile(Optional<String> other) {
-        return new Permission(verb, kind, range, other);
-    }
-
     void writeTo(BinaryWriter out) {
         out.u8(verb.ordinal()).u8(kind.ordinal() | (profile.isPresent() ? HAS_PROFILE : 0));
         out.shortBytes(range.start().unsafeArray()).flag(range.end().isPresent());
