@@ -11,7 +11,7 @@ import dev.parley.store.log.LogEvent.StoredEntry;
 import dev.parley.store.log.LogIndex;
 import dev.parley.store.log.LogPage;
 import dev.parley.store.proof.HistoryChain;
-import dev.parley.store.state.RightsCache;
+import dev.parley.store.state.ApplyCache;
 import dev.parley.store.state.StateMachine;
 import dev.parley.store.state.StateMachine.Applied;
 import dev.parley.store.storage.StateStore;
@@ -28,8 +28,8 @@ public final class Applier {
 
         /** That of the product, for one replica. */
         static Machine real() {
-            RightsCache rights = new RightsCache();
-            return (map, index, entryBytes, entry) -> StateMachine.apply(map, index, entryBytes, entry, rights);
+            ApplyCache cache = new ApplyCache();
+            return (map, index, entryBytes, entry) -> StateMachine.apply(map, index, entryBytes, entry, cache);
         }
     }
 

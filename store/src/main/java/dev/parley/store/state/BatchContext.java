@@ -25,6 +25,7 @@ import dev.parley.store.view.Holdings;
 import dev.parley.store.view.Leases;
 import dev.parley.store.view.Leases.Lease;
 import dev.parley.store.view.LimitCheck;
+import dev.parley.store.view.Quotas;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,8 +40,8 @@ final class BatchContext {
     private long revision;
     private Optional<GuardIndex> guards;
     private Optional<Access.State> access;
-    private Optional<QuotaBook> quotas = Optional.empty();
-    private final RightsCache rights;
+    private Optional<QuotaBook> quotas;
+    private final ApplyCache cache;
     private String user = "";
     private String comment = "";
 
@@ -48,12 +49,13 @@ final class BatchContext {
     private int formatLevel;
 
     /** @param atMillis agreed time of the batch */
-    BatchContext(StateMap map, long index, String node, long atMillis, RightsCache rights) {
-        this.rights = rights;
+    BatchContext(StateMap map, long index, String node, long atMillis, ApplyCache cache) {
+        this.cache = cache;
         this.revision = ClusterState.revision(map);
-        this.access = rights.stateAt(revision);
-        this.guards = rights.guardsAt(revision);
+        this.access = cache.stateAt(revision);
+        this.guards = cache.guardsAt(revision);
         this.map = new HashingStateMap(map, revision);
+        this.quotas = cache.quotasBefore(index).map(known -> new QuotaBook(this.map, known));
         this.index = index;
         this.node = node;
         this.atMillis = atMillis;
@@ -149,17 +151,17 @@ final class BatchContext {
 
     /** What a user may do as of now. */
     Rights rightsOf(String name) {
-        return rights.of(name, map, revision, access());
+        return cache.rightsOf(name, map, revision, access());
     }
 
     void accessChanged() {
         access = Optional.empty();
     }
 
-    /** Read once per batch that changes keys of users. */
+    /** Read only after a change, because every write of a key must look at them. */
     QuotaBook quotas() {
         if (quotas.isEmpty()) {
-            quotas = Optional.of(QuotaBook.of(map));
+            quotas = Optional.of(new QuotaBook(map, new QuotaIndex(Quotas.progress(map))));
         }
         return quotas.get();
     }
@@ -284,10 +286,10 @@ final class BatchContext {
 
     /** Writes down how far the revision came; once for the whole batch. */
     void end() {
-        endQuotas();
+        quotas.ifPresent(QuotaBook::end);
         SystemKeys.putNumber(map, SystemKeys.REVISION, revision);
         map.end();
-        rights.keep(revision, access, guards);
+        cache.keep(index, revision, access, guards, quotas.map(QuotaBook::index));
     }
 
     /** Whether the stages of roll-outs need fresh evidence. */

@@ -20,7 +20,7 @@ final class KeyHandler {
     private KeyHandler() {}
 
     static Outcome put(BatchContext run, String author, Command.Put put) {
-        if (!(put.lease() instanceof LeaseChoice.None) || !run.quotas().isEmpty()) {
+        if (!(put.lease() instanceof LeaseChoice.None) || run.quotas().appliesTo(put.key())) {
             return putCounted(run, author, put);
         }
         Numbers former = Numbers.of(run.map().liveAt(Keyspace.KV, put.key(), run.revision()));

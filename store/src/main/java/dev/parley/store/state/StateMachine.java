@@ -91,11 +91,11 @@ public final class StateMachine {
      * the map is not to be used any more.
      */
     public static Applied apply(StateMap map, long index, int entryBytes, LogEntry entry) {
-        return apply(map, index, entryBytes, entry, new RightsCache());
+        return apply(map, index, entryBytes, entry, new ApplyCache());
     }
 
     /** The same, and sooner when each entry of a log is applied with the same cache. */
-    public static Applied apply(StateMap map, long index, int entryBytes, LogEntry entry, RightsCache rights) {
+    public static Applied apply(StateMap map, long index, int entryBytes, LogEntry entry, ApplyCache cache) {
         LogSize.add(map, index, entryBytes);
         return switch (entry) {
             case LogEntry.Open open -> {
@@ -104,13 +104,13 @@ public final class StateMachine {
             }
             case LogEntry.Batch batch ->
                 LogWriters.find(map, batch.writer())
-                        .map(writer -> applyInTurn(map, index, writer, batch, rights))
+                        .map(writer -> applyInTurn(map, index, writer, batch, cache))
                         .orElseGet(() -> new Applied.UnknownWriter(batch.writer(), batch.number()));
         };
     }
 
     private static Applied applyInTurn(
-            StateMap map, long index, Writer writer, LogEntry.Batch batch, RightsCache rights) {
+            StateMap map, long index, Writer writer, LogEntry.Batch batch, ApplyCache cache) {
         long expected = writer.applied() + 1;
         if (batch.number() < expected) {
             return new Applied.Duplicate(writer.id(), batch.number());
@@ -121,7 +121,7 @@ public final class StateMachine {
         // Before the commands: one of them may close this very writer.
         LogWriters.applied(map, writer, batch.number());
         BatchContext run =
-                new BatchContext(map, index, writer.node(), ClusterClock.advance(map, batch.atMillis()), rights);
+                new BatchContext(map, index, writer.node(), ClusterClock.advance(map, batch.atMillis()), cache);
         List<Answer> answers = new ArrayList<>(batch.submissions().size());
         for (Submission submission : batch.submissions()) {
             answers.add(new Answer(answer(run, submission), run.revision()));

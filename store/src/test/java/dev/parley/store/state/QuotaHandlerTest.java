@@ -210,6 +210,21 @@ final class QuotaHandlerTest {
     }
 
     @Test
+    void aCountThatFinishedInCopiedTablesIsEnforcedAlthoughItMadeNoRevision() {
+        int keys = Limits.KEYS_COUNTED_MAX + 1;
+        for (int i = 0; i < keys; i++) {
+            script.run(StateScript.put("a/" + i, ""));
+        }
+        long epoch = script.lead();
+        limit("a/", 1, ANY);
+        assertInstanceOf(Outcome.Stored.class, script.run(StateScript.put("a/early", "")));
+
+        script.elsewhere(() -> script.run(new LeaderCommand.CountQuotas(epoch)));
+
+        assertEquals(full("a/", "keys", 1, keys + 1), script.run(StateScript.put("a/late", "")));
+    }
+
+    @Test
     void aQuotaIsChangedAndDeletedOnlyWhileItIsAsTheClientSawIt() {
         assertEquals(new Outcome.QuotaStored(1, true), limit("a/", 5, ANY));
         assertEquals(new Outcome.QuotaStored(2, false), limit("a/", 6, ANY));

@@ -10,6 +10,7 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.StateMap;
 import dev.parley.store.data.TreeStateMap;
 import dev.parley.store.state.StateMachine.Answer;
 import dev.parley.store.state.StateMachine.Applied;
@@ -24,7 +25,7 @@ final class StateScript {
     static final int ENTRY_BYTES = 100;
 
     final TreeStateMap map;
-    private RightsCache rights = new RightsCache();
+    private ApplyCache cache = new ApplyCache();
     long index;
     long writer;
     long batches;
@@ -48,15 +49,20 @@ final class StateScript {
     }
 
     Applied apply(LogEntry entry) {
-        return StateMachine.apply(map, ++index, ENTRY_BYTES, entry, rights);
+        return applyTo(map, entry);
+    }
+
+    /** @param wrapper passes everything on to {@link #map} */
+    Applied applyTo(StateMap wrapper, LogEntry entry) {
+        return StateMachine.apply(wrapper, ++index, ENTRY_BYTES, entry, cache);
     }
 
     /** The entries of these steps reach the state as they do when a node copies the tables of another: its cache sees none of them. */
     void elsewhere(Runnable steps) {
-        RightsCache own = rights;
-        rights = new RightsCache();
+        ApplyCache own = cache;
+        cache = new ApplyCache();
         steps.run();
-        rights = own;
+        cache = own;
     }
 
     Applied batch(long ofWriter, long number, Command... commands) {

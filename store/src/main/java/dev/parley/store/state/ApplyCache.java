@@ -8,16 +8,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The mode of rights, what users may do, and the guards, so that not every batch reads them from the tables again. It changes no outcome:
- * each change of a user, a role or the mode makes a revision and a new {@link Access.State}, at which the rights are forgotten, and each
- * change of a guard makes a revision too. For the states of one log, on one thread.
+ * Keeps what nearly every batch needs, so that it is not decoded from the tables again: the mode of access control, the users' permissions,
+ * the guards and the quotas. The cache changes no outcome. Each change of a user, a role or the mode makes a new {@link Access.State}, at
+ * which the permissions are forgotten. For the states of one log, on one thread.
  */
-public final class RightsCache {
+public final class ApplyCache {
     private final Map<String, Rights> byUser = new HashMap<>();
     private long since;
 
     private Optional<Access.State> lastState = Optional.empty();
     private Optional<GuardIndex> lastGuards = Optional.empty();
+    private Optional<QuotaIndex> lastQuotas = Optional.empty();
+    private long lastIndex;
     private long lastRevision;
 
     /** Empty unless the last batch ended at this revision: a node that copied the tables of another has skipped batches. */
@@ -30,15 +32,27 @@ public final class RightsCache {
         return revision == lastRevision ? lastGuards : Optional.empty();
     }
 
+    /** Empty unless the last batch was the preceding log entry, because the count of a new quota advances without a revision. */
+    Optional<QuotaIndex> quotasBefore(long index) {
+        return index == lastIndex + 1 ? lastQuotas : Optional.empty();
+    }
+
     /** Keeps what holds at the end of a batch. An argument is empty if the batch has not read it since its last change. */
-    void keep(long revision, Optional<Access.State> state, Optional<GuardIndex> guards) {
+    void keep(
+            long index,
+            long revision,
+            Optional<Access.State> state,
+            Optional<GuardIndex> guards,
+            Optional<QuotaIndex> quotas) {
+        lastIndex = index;
         lastRevision = revision;
         lastState = state;
         lastGuards = guards;
+        lastQuotas = quotas;
     }
 
     /** @param state that of the map at this revision */
-    Rights of(String user, MapView map, long revision, Access.State state) {
+    Rights rightsOf(String user, MapView map, long revision, Access.State state) {
         if (state.since() != since) {
             byUser.clear();
             since = state.since();
