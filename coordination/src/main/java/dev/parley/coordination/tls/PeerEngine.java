@@ -28,15 +28,19 @@ final class PeerEngine extends SSLEngine {
         this.engine = engine;
     }
 
-    /** Returns a context that differs from the given one only in its engines. */
+    /** Returns a context that differs from the given one only in its engines and client sockets. */
     static SSLContext in(SSLContext context) {
         return new SSLContext(new Factory(context), context.getProvider(), context.getProtocol()) {};
     }
 
-    @Override
-    public void setSSLParameters(SSLParameters parameters) {
+    static void offerPeerProtocol(SSLParameters parameters) {
         // Nodes of earlier versions know only the second protocol.
         parameters.setApplicationProtocols(new String[] {NodeTls.PEER_PROTOCOL, "http/1.1"});
+    }
+
+    @Override
+    public void setSSLParameters(SSLParameters parameters) {
+        offerPeerProtocol(parameters);
         engine.setSSLParameters(parameters);
     }
 
@@ -204,7 +208,7 @@ final class PeerEngine extends SSLEngine {
 
         @Override
         protected SSLSocketFactory engineGetSocketFactory() {
-            return context.getSocketFactory();
+            return new PeerSocketFactory(context.getSocketFactory());
         }
 
         @Override

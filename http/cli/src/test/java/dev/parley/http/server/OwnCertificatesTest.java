@@ -9,6 +9,7 @@ import com.google.protobuf.ByteString;
 import dev.parley.coordination.tls.ClientTls;
 import dev.parley.coordination.tls.NodeCertificates.Unusable;
 import dev.parley.coordination.tls.NodeTls;
+import dev.parley.coordination.tls.PeerDownload;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.coordination.tls.TestCertificate;
 import dev.parley.coordination.tls.TestCertificate.Usage;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
@@ -214,6 +216,7 @@ final class OwnCertificatesTest {
             assertPresented(node, peer, "localhost");
             assertPresented(node, client, "127.0.0.1");
         }
+        assertPresentedToDownload(node, "localhost");
         SSLContext browser = ClientTls.context(
                 Optional.of(Files.writeString(directory.resolve("public.pem"), publicCa.pem())),
                 Optional.empty(),
@@ -224,6 +227,24 @@ final class OwnCertificatesTest {
             socket.setSSLParameters(parameters);
             socket.startHandshake();
             assertEquals(forClients.certificate(), socket.getSession().getPeerCertificates()[0]);
+        }
+    }
+
+    private void assertPresentedToDownload(TestCertificate expected, String host) throws Exception {
+        URI uri = URI.create("https://" + host + ":" + server.port() + "/v1/kv/a");
+        Duration timeout = Duration.ofSeconds(30);
+        var download = (HttpsURLConnection) PeerDownload.prepare(new PeerHttp(Optional.of(tls)), uri, timeout, timeout);
+        try {
+            download.connect();
+            assertEquals(expected.certificate(), download.getServerCertificates()[0]);
+            var socket = (SSLSocket) download.getSSLSocketFactory().createSocket(host, server.port());
+            try (socket) {
+                socket.startHandshake();
+                assertEquals(NodeTls.PEER_PROTOCOL, socket.getApplicationProtocol());
+            }
+            assertEquals(200, download.getResponseCode());
+        } finally {
+            download.disconnect();
         }
     }
 

@@ -152,7 +152,7 @@ final class ReplicaAssembly {
                 () -> Stream.concat(progress.presence().urlsOfOthers(self).stream(), others.stream())
                         .distinct()
                         .toList(),
-                runtime.environment().ids(),
+                runtime.environment(),
                 runtime.stop(),
                 progress::rebuild);
         history.complete(new HistoryGuard(setup, runtime, guardParts.apply(store)));

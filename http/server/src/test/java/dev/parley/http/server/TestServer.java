@@ -24,6 +24,7 @@ import dev.parley.http.api.access.EnforcementMark;
 import dev.parley.http.api.cluster.InternalAnswers;
 import dev.parley.http.api.cluster.Meters;
 import dev.parley.http.api.cluster.NodeFacts;
+import dev.parley.http.api.cluster.SnapshotOffers;
 import dev.parley.http.api.gossip.GossipServices;
 import dev.parley.http.api.maintenance.Checkpoints;
 import dev.parley.http.api.openapi.DescribedExchange;
@@ -444,6 +445,11 @@ public final class TestServer implements AutoCloseable {
 
     /** Accepts one secret. */
     private static final class Internal implements InternalAnswers {
+        @Override
+        public SnapshotOffers snapshots() {
+            return new StandingOffer();
+        }
+
         @Override
         public String secret() {
             return "the-secret";

@@ -3,17 +3,17 @@ package dev.parley.http.node.snapshot;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.http.api.cluster.NodeFacts.Rebuild;
 import dev.parley.http.api.cluster.SnapshotOffers.Offer;
+import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StopSignal;
 import dev.parley.store.replica.SnapshotSource;
 import dev.parley.store.storage.StateStore.Incoming;
 import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.table.Checkpoint.File;
 import dev.parley.store.table.IncomingTables;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -30,7 +30,7 @@ public final class SnapshotFetch implements SnapshotSource {
     private final String secret;
     private final PeerHttp http;
     private final Supplier<List<String>> peers;
-    private final Supplier<UUID> ids;
+    private final NodeEnvironment environment;
     private final StopSignal pause;
     private final Consumer<Optional<Rebuild>> progress;
 
@@ -43,14 +43,14 @@ public final class SnapshotFetch implements SnapshotSource {
             String secret,
             PeerHttp http,
             Supplier<List<String>> peers,
-            Supplier<UUID> ids,
+            NodeEnvironment environment,
             StopSignal pause,
             Consumer<Optional<Rebuild>> progress) {
         this.tables = tables;
         this.secret = secret;
         this.http = http;
         this.peers = peers;
-        this.ids = ids;
+        this.environment = environment;
         this.pause = pause;
         this.progress = progress;
     }
@@ -67,7 +67,7 @@ public final class SnapshotFetch implements SnapshotSource {
 
     private void run(Wanted wanted, Consumer<Incoming> arrived) {
         TransferPlan plan = new TransferPlan();
-        try (SnapshotClient client = new SnapshotClient(secret, http)) {
+        try (SnapshotClient client = new SnapshotClient(secret, http, environment.nanos())) {
             String told = "";
             while (!pause.isOver()) {
                 Optional<String> peer = plan.next(peers.get());
@@ -106,7 +106,8 @@ public final class SnapshotFetch implements SnapshotSource {
             for (int round = 1; ; round++) {
                 long shipped = ship(client, url, offer, into, wanted);
                 if (TransferPlan.isLastRound(round, shipped)) {
-                    Incoming sealed = into.complete(offer.manifest(), ids.get());
+                    Incoming sealed =
+                            into.complete(offer.manifest(), environment.ids().get());
                     LOG.atInfo()
                             .addKeyValue("from", url)
                             .addKeyValue("applied", offer.applied())
@@ -131,24 +132,25 @@ public final class SnapshotFetch implements SnapshotSource {
         List<File> files = IncomingTables.filesOf(offer.manifest());
         into.keepOnly(files);
         long total = files.stream().mapToLong(File::sizeBytes).sum();
-        long shipped = 0;
+        var shipped = new AtomicLong();
         for (File file : TransferPlan.missing(files, into::has)) {
             for (int failures = 0; !into.has(file); failures++) {
                 if (TransferPlan.givesUp(failures)) {
                     throw new SnapshotClient.Refused(file.name() + " does not match its checksum");
                 }
                 for (long there = into.bytesOf(file); there < file.sizeBytes(); there = into.bytesOf(file)) {
-                    byte[] part = client.read(url, offer, file.name(), there);
-                    if (part.length == 0 || pause.isOver()) {
-                        throw new SnapshotClient.Refused(file.name() + " is truncated");
-                    }
-                    into.append(file, ByteBuffer.wrap(part));
-                    shipped += part.length;
-                    progress.accept(Optional.of(new Rebuild("fetching", wanted.why(), url, shipped, total)));
+                    client.download(url, offer, file, there, part -> {
+                        if (pause.isOver()) {
+                            throw new SnapshotClient.Refused("this node is stopping");
+                        }
+                        shipped.addAndGet(part.remaining());
+                        into.append(file, part);
+                        progress.accept(Optional.of(new Rebuild("fetching", wanted.why(), url, shipped.get(), total)));
+                    });
                 }
                 into.finish(file);
             }
         }
-        return shipped;
+        return shipped.get();
     }
 }

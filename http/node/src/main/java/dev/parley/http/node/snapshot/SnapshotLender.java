@@ -139,17 +139,22 @@ public final class SnapshotLender implements SnapshotOffers, AutoCloseable {
             lent.usedNanos = ambient.nanos().getAsLong();
             checkpoint = lent.checkpoint;
         }
-        ByteBuffer part = ByteBuffer.allocate(bytesMax);
         try {
             return checkpoint.files().stream()
                     .filter(candidate -> candidate.name().equals(file))
                     .findFirst()
-                    .map(found -> Arrays.copyOf(part.array(), checkpoint.read(found, from, part)));
+                    .map(found -> readPart(checkpoint, found, from, bytesMax));
         } catch (StoreFailure | IllegalStateException gone) {
             LOG.atWarn().addKeyValue("offer", offer).setCause(gone).log("the offered snapshot can no longer be read");
             release(offer);
             return Optional.empty();
         }
+    }
+
+    private static byte[] readPart(Checkpoint checkpoint, Checkpoint.File file, long from, int bytesMax) {
+        byte[] part = new byte[Math.clamp(file.sizeBytes() - from, 0, bytesMax)];
+        int read = checkpoint.read(file, from, ByteBuffer.wrap(part));
+        return read == part.length ? part : Arrays.copyOf(part, read);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.parley.http.node.snapshot;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -25,6 +26,7 @@ import dev.parley.store.storage.StateStore;
 import dev.parley.store.storage.StateStore.Incoming;
 import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StateView;
+import dev.parley.store.table.IncomingTables;
 import dev.parley.store.table.TableConfig;
 import dev.parley.store.table.TableStore;
 import java.io.IOException;
@@ -44,6 +46,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -169,7 +172,7 @@ final class SnapshotTransferTest {
                         "secret",
                         PeerHttp.PLAIN,
                         () -> List.of(peers),
-                        UUID::randomUUID,
+                        NodeEnvironment.real(),
                         pause,
                         progress::set)
                 .fetch(new Wanted(LOG, new LogIndex(2), "a test"), arrived::complete);
@@ -235,6 +238,28 @@ final class SnapshotTransferTest {
     void partsThatAreCutShortAreAskedForAgainFromTheirEnd() throws Exception {
         String peer = serve(lender, (part, count) -> Arrays.copyOf(part, Math.max(1, part.length / 2)));
         expectInstalled(fetch(peer).get(60, TimeUnit.SECONDS));
+    }
+
+    @Test
+    void aSourceThatSendsNothingIsLeftForAnother() throws Exception {
+        String empty = serve(lender, (part, count) -> new byte[0]);
+        expectInstalled(fetch(empty, serve(lender, (part, count) -> part)).get(30, TimeUnit.SECONDS));
+    }
+
+    @Test
+    void aSourceThatIsSlowWithoutFallingSilentIsGivenUp() throws Exception {
+        String peer = serve(lender, (part, count) -> part);
+        var clock = new AtomicLong();
+        try (var client =
+                new SnapshotClient("secret", PeerHttp.PLAIN, () -> clock.addAndGet(TimeUnit.MINUTES.toNanos(1)))) {
+            SnapshotOffers.Offer offer = client.offer(peer, new Wanted(LOG, new LogIndex(2), "a test"));
+            var file = IncomingTables.filesOf(offer.manifest()).getFirst();
+
+            var refused =
+                    assertThrows(SnapshotClient.Refused.class, () -> client.download(peer, offer, file, 0, part -> {}));
+
+            assertEquals("the transfer is too slow", refused.getMessage());
+        }
     }
 
     @Test

@@ -7,20 +7,30 @@ import dev.parley.http.api.route.RouteRights;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
+import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import io.javalin.http.Context;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /** {@code /internal/v1/snapshots}: by which a node that the log cannot help any more copies this one's tables. */
 public final class SnapshotResource implements Resource {
     static final String PATH = "/internal/v1/snapshots";
 
-    /** Of one answer; a larger file takes several requests, each of which may be repeated. */
-    static final int PART_BYTES_MAX = 4 << 20;
+    /**
+     * How many bytes of a file a node asks for. Without it, the response has one part. It is a header because earlier versions would refuse
+     * an unknown parameter.
+     */
+    public static final String LENGTH_HEADER = "Parley-Snapshot-Length";
+
+    /** How much of a file is in memory at once. */
+    static final int PART_BYTES_MAX = 1 << 20;
 
     private final InternalAnswers internal;
 
@@ -33,8 +43,8 @@ public final class SnapshotResource implements Resource {
         return List.of(
                 Route.local(PATH, RouteRights.NODES, AuditClass.NONE).post("request a snapshot as a node", this::offer),
                 Route.local(PATH + "/<id>", RouteRights.NODES, AuditClass.NONE)
-                        .get("read a snapshot as a node", this::read)
-                        .delete("release a snapshot as a node", this::release));
+                        .direct("GET", "read a snapshot as a node", this::read)
+                        .direct("DELETE", "release a snapshot as a node", this::release));
     }
 
     private Answer offer(Context ctx) {
@@ -57,33 +67,54 @@ public final class SnapshotResource implements Resource {
         };
     }
 
-    private static java.util.Optional<UUID> uuid(String text) {
+    private static Optional<UUID> uuid(String text) {
         try {
-            return java.util.Optional.of(UUID.fromString(text));
+            return Optional.of(UUID.fromString(text));
         } catch (IllegalArgumentException malformed) {
-            return java.util.Optional.empty();
+            return Optional.empty();
         }
     }
 
-    private Answer read(Context ctx) {
-        ApiRequest request = ApiRequest.of(ctx);
-        String id = ctx.pathParam("id");
+    private Answer read(ApiRequest request, String id) {
         InternalResource.requireSecret(request, internal);
         Params params = request.params(List.of("file", "from"));
         String file = params.text("file")
                 .orElseThrow(() -> Problem.parameter("file", "file must be the name of a file in the snapshot."));
         long from = params.number("from", 0, Long.MAX_VALUE).orElse(0L);
+        Optional<Long> length = request.header(LENGTH_HEADER).map(text -> Numbers.parse(text)
+                .orElseThrow(() -> Problem.header(LENGTH_HEADER, LENGTH_HEADER + " must be a number of bytes.")));
+        // For a stream, an empty read checks that the file is offered while the status can still say so.
         byte[] part = internal.snapshots()
-                .read(id, file, from, PART_BYTES_MAX)
+                .read(id, file, from, length.isPresent() ? 0 : PART_BYTES_MAX)
                 .orElseThrow(() -> Problem.of(
                         ProblemType.NO_SUCH_ROUTE,
                         "The snapshot is no longer offered, or does not contain this file."));
-        return Answer.of(200).body("application/octet-stream", part);
+        if (length.isEmpty()) {
+            return Answer.of(200).body("application/octet-stream", part);
+        }
+        var range = new FileRange(internal.snapshots(), id, file, from, from + length.get());
+        return Answer.of(200).header("Content-Length", length.get()).stream("application/octet-stream", range);
     }
 
-    private Answer release(Context ctx) {
-        ApiRequest request = ApiRequest.of(ctx);
-        String id = ctx.pathParam("id");
+    /** Each part counts as a use of the offer, so the offer lasts for as long as the other node keeps reading. */
+    private record FileRange(SnapshotOffers offers, String offer, String file, long from, long end)
+            implements Answer.Stream {
+        @Override
+        public void writeTo(OutputStream out) throws IOException {
+            for (long offset = from; offset < end; ) {
+                byte[] part = offers.read(offer, file, offset, Math.clamp(end - offset, 0, PART_BYTES_MAX))
+                        .filter(bytes -> bytes.length > 0)
+                        .orElseThrow(() -> new IOException("the rest of " + file + " is not available"));
+                out.write(part);
+                offset += part.length;
+            }
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    private Answer release(ApiRequest request, String id) {
         InternalResource.requireSecret(request, internal);
         request.params(List.of());
         internal.snapshots().release(id);
