@@ -318,30 +318,13 @@ final class LauncherTest {
     }
 
     @Test
-    void onlyALargeHeapStartsWithASmallerYoungGeneration() throws Exception {
+    void aNodeStartsWithASmallHeapUnlessTheUserChoseItsSizeOrCollector() throws Exception {
         jar();
-        Path home = jdk("21.0.1");
-        // The real JVM answers the launcher's question, and the node's start only prints its words.
-        executable(home.resolve("bin/java"), """
-            #!/bin/sh
-            case " $* " in *" -version "*) exec "$REAL_JAVA" "$@" ;; esac
-            printf '%s\\n' "$@"
-            """);
-        Map<String, Boolean> isCapped = Map.of(
-                "-XX:MaxRAM=16g", true,
-                "-XX:MaxRAM=1g", false,
-                "-XX:MaxRAM=16g -Xmx512m", false,
-                "-XX:MaxRAM=16g -Xms2g", false,
-                "-XX:MaxRAM=16g -XX:+UseG1GC", false);
 
-        for (var expected : isCapped.entrySet()) {
-            Map<String, String> environment = Map.of(
-                    "PARLEY_JAVA_HOME", home.toString(),
-                    "PARLEY_JAVA_OPTIONS", expected.getKey(),
-                    "REAL_JAVA", System.getProperty("java.home") + "/bin/java");
-            List<String> words = run(0, environment, "node");
-            assertEquals(expected.getValue(), words.contains("-XX:NewSize=224m"), expected.getKey());
-        }
+        assertTrue(words("", "node").contains("-XX:NewSize=16m"));
+        assertTrue(words("-Xmx512m", "node").contains("-XX:NewSize=16m"));
+        assertFalse(words("-Xms2g", "node").contains("-XX:NewSize=16m"));
+        assertFalse(words("-XX:+UseG1GC", "node").contains("-XX:NewSize=16m"));
     }
 
     @Test

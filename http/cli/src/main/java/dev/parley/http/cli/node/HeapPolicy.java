@@ -10,51 +10,112 @@ import java.util.Optional;
 /**
  * Decides when a node's heap needs a full collection, which is the only time at which the serial collector resizes the heap.
  *
+ * <p>Even an idle node soon occupies its whole young generation, so the launcher starts it with a few megabytes. That generation
+ * {@linkplain Action#EXPAND expands} to its working size as soon as a load fills it often, and {@linkplain Action#SHRINK shrinks} again
+ * after a quiet minute.
+ *
  * <p>Log entries and memtables live for seconds, so they die in the old generation. The serial collector does not collect that generation
  * before it has reached its largest size, and no option of the JVM changes this. A busy node would therefore occupy gigabytes of garbage,
  * unless it is {@linkplain Action#COLLECT collected} much earlier.
  *
- * <p>A small young generation is enough for that load, but not for thousands of waiting clients, whose requests every young collection has
+ * <p>The working size is enough for that load, but not for thousands of waiting clients, whose requests every young collection has
  * to copy. When young collections take much of the time, the heap {@linkplain Action#GROW grows}. Later collections shrink it in steps.
  *
  * <p>A full collection stops the node, so speed comes before memory: each action takes at most a hundredth of the time. A pause that
  * comes close to ZooKeeper's election timeout could cost the cluster its leader, so after such a pause the garbage stays for an hour.
  */
 final class HeapPolicy {
+    private static final long WORKING_YOUNG_BYTES = 224L << 20;
     private static final long GARBAGE_BYTES_MIN = 96L << 20;
     private static final int RUNNING_TIME_PER_PAUSE = 100;
     private static final long RISKY_PAUSE_NANOS = Duration.ofMillis(500).toNanos();
     private static final long WAIT_AFTER_RISKY_PAUSE_NANOS = Duration.ofHours(1).toNanos();
     private static final long YOUNG_WINDOW_NANOS = Duration.ofSeconds(2).toNanos();
     private static final int YOUNG_PAUSE_PERCENT_MAX = 25;
+    private static final int BUSY_COLLECTIONS_PER_WINDOW = 3;
+    private static final long QUIET_NANOS = Duration.ofMinutes(1).toNanos();
+
+    /** A start alone fills the initial young generation nearly this often, which is no sign of load. */
+    private static final int COLLECTIONS_OF_A_START = 5;
+
+    /** With more in the old generation, shrinking and expanding again would cause long pauses. */
+    private static final long SHRINKABLE_OLD_BYTES_MAX = 256L << 20;
 
     enum Action {
+        EXPAND,
         COLLECT,
-        GROW
+        GROW,
+        SHRINK
     }
+
+    /** The sizes that the JVM's options dictate. A generation never shrinks below its initial size. */
+    record Sizes(long initialYoungBytes, long youngBytesMax, long initialOldBytes) {}
 
     /**
      * @param oldBytes what the old generation holds
-     * @param initialOldBytes the initial size of the old generation, below which it never shrinks
      * @param liveBytes what the last full collection left
+     * @param youngBytes the current size of the young generation
      * @param youngPauseNanos the duration of all young collections so far
-     * @param canGrow whether the young generation is far from its largest size
      */
     record Sample(
-            long atNanos, long oldBytes, long initialOldBytes, long liveBytes, long youngPauseNanos, boolean canGrow) {}
+            long atNanos,
+            long oldBytes,
+            long liveBytes,
+            long youngBytes,
+            long youngCollections,
+            long youngPauseNanos) {}
 
+    private final Sizes sizes;
     private final List<Sample> window = new ArrayList<>();
     private final Map<Action, Long> notBeforeNanos = new EnumMap<>(Action.class);
+    private long quietSinceNanos;
+    private boolean hasShrunk;
+
+    HeapPolicy(Sizes sizes) {
+        this.sizes = sizes;
+    }
 
     Optional<Action> next(Sample now) {
+        if (window.isEmpty() || window.getLast().youngCollections() != now.youngCollections()) {
+            quietSinceNanos = now.atNanos();
+        }
         window.add(now);
         while (window.size() > 1 && now.atNanos() - window.get(1).atNanos() >= YOUNG_WINDOW_NANOS) {
             window.removeFirst();
         }
-        if (now.canGrow() && areYoungCollectionsCostly(now) && isAllowed(Action.GROW, now)) {
+        boolean isSmall = isBelowWorkingSize(now.youngBytes());
+        if (isSmall && isBusy(now) && isAllowed(Action.EXPAND, now)) {
+            return Optional.of(Action.EXPAND);
+        }
+        boolean canGrow = !isSmall && now.youngBytes() < sizes.youngBytesMax() / 2;
+        if (canGrow && areYoungCollectionsCostly(now) && isAllowed(Action.GROW, now)) {
             return Optional.of(Action.GROW);
         }
-        return holdsMuchGarbage(now) && isAllowed(Action.COLLECT, now) ? Optional.of(Action.COLLECT) : Optional.empty();
+        if (!isAllowed(Action.COLLECT, now)) {
+            return Optional.empty();
+        }
+        if (holdsMuchGarbage(now)) {
+            return Optional.of(Action.COLLECT);
+        }
+        return isWorthShrinking(now) ? Optional.of(Action.SHRINK) : Optional.empty();
+    }
+
+    long workingYoungBytes() {
+        return Math.min(WORKING_YOUNG_BYTES, sizes.youngBytesMax());
+    }
+
+    /** The JVM can only be asked for an approximate size. */
+    boolean isBelowWorkingSize(long youngBytes) {
+        return youngBytes < workingYoungBytes() * 3 / 4;
+    }
+
+    boolean isAboveWorkingSize(long youngBytes) {
+        return youngBytes > workingYoungBytes() * 3 / 2;
+    }
+
+    private boolean isBusy(Sample now) {
+        long earlier = Math.max(window.getFirst().youngCollections(), COLLECTIONS_OF_A_START);
+        return now.youngCollections() - earlier >= BUSY_COLLECTIONS_PER_WINDOW || areYoungCollectionsCostly(now);
     }
 
     private boolean areYoungCollectionsCostly(Sample now) {
@@ -63,21 +124,31 @@ final class HeapPolicy {
         return elapsed >= YOUNG_WINDOW_NANOS && 100 * paused >= YOUNG_PAUSE_PERCENT_MAX * elapsed;
     }
 
-    private static boolean holdsMuchGarbage(Sample now) {
-        return now.oldBytes() > now.initialOldBytes()
+    private boolean holdsMuchGarbage(Sample now) {
+        return now.oldBytes() > sizes.initialOldBytes()
                 && now.oldBytes() - now.liveBytes() >= Math.max(GARBAGE_BYTES_MIN, now.liveBytes() / 2);
+    }
+
+    private boolean isWorthShrinking(Sample now) {
+        return !hasShrunk
+                && now.atNanos() - quietSinceNanos >= QUIET_NANOS
+                && now.youngBytes() > 2 * sizes.initialYoungBytes()
+                && now.oldBytes() <= SHRINKABLE_OLD_BYTES_MAX;
     }
 
     private boolean isAllowed(Action action, Sample now) {
         return now.atNanos() - notBeforeNanos.getOrDefault(action, now.atNanos()) >= 0;
     }
 
-    /** Growing collects the heap too, so it also postpones the next collection. */
+    /** Every action collects the heap, so it also postpones the next collection. */
     void done(Action action, long beganNanos, long endedNanos) {
         long pause = endedNanos - beganNanos;
         long notBefore = endedNanos + RUNNING_TIME_PER_PAUSE * pause;
         notBeforeNanos.put(action, notBefore);
         boolean wasRisky = pause > RISKY_PAUSE_NANOS;
         notBeforeNanos.put(Action.COLLECT, wasRisky ? endedNanos + WAIT_AFTER_RISKY_PAUSE_NANOS : notBefore);
+        hasShrunk = action == Action.SHRINK;
+        // The samples describe a young generation of another size.
+        window.clear();
     }
 }

@@ -10,25 +10,39 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.ToLongFunction;
 
-/** Applies {@link HeapPolicy} to this JVM if it uses the serial collector. The other collectors size their heaps themselves. */
+/**
+ * Applies {@link HeapPolicy} to this JVM if it uses the serial collector. The other collectors size their heaps themselves.
+ *
+ * <p>A running JVM offers one way to choose sizes. A full collection resizes the old generation until its free part lies between two
+ * percentages, and then makes the young generation a fixed fraction of the old one. Free space takes no memory until it is used.
+ */
 final class HeapSizer {
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
     private static final String MIN_FREE = "MinHeapFreeRatio";
     private static final String MAX_FREE = "MaxHeapFreeRatio";
+    private static final int NEVER_SHRINK = 100;
 
-    /** The old generation becomes twenty times as large as what is alive, and the young generation half as large as the old one. */
-    private static final String FREE_PERCENT_WHEN_GROWING = "95";
+    /** The old generation becomes twenty times as large as what is alive. */
+    private static final int FREE_PERCENT_WHEN_GROWING = 95;
 
-    private final HeapPolicy policy = new HeapPolicy();
-    private final MemoryPoolMXBean eden;
-    private final MemoryPoolMXBean old;
+    private final HotSpotDiagnosticMXBean jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+    private final int usualMinFree = option(MIN_FREE);
+    private final int usualMaxFree = option(MAX_FREE);
+    private final int oldPerYoung = option("NewRatio");
+    private final MemoryPoolMXBean eden = pool("Eden Space");
+    private final MemoryPoolMXBean survivor = pool("Survivor Space");
+    private final MemoryPoolMXBean old = pool("Tenured Gen");
     private final GarbageCollectorMXBean youngCollector;
+    private final HeapPolicy policy;
 
-    private HeapSizer(MemoryPoolMXBean eden, MemoryPoolMXBean old, GarbageCollectorMXBean youngCollector) {
-        this.eden = eden;
-        this.old = old;
+    private HeapSizer(GarbageCollectorMXBean youngCollector) {
         this.youngCollector = youngCollector;
+        this.policy = new HeapPolicy(new HeapPolicy.Sizes(
+                young(MemoryUsage::getInit),
+                young(MemoryUsage::getMax),
+                old.getUsage().getInit()));
     }
 
     /** Watches the heap until the process ends. */
@@ -40,7 +54,7 @@ final class HeapSizer {
         return ManagementFactory.getGarbageCollectorMXBeans().stream()
                 .filter(collector -> collector.getName().equals("Copy"))
                 .findFirst()
-                .map(collector -> new HeapSizer(pool("Eden Space"), pool("Tenured Gen"), collector));
+                .map(HeapSizer::new);
     }
 
     private static MemoryPoolMXBean pool(String name) {
@@ -51,6 +65,14 @@ final class HeapSizer {
                 .orElseThrow();
     }
 
+    private int option(String name) {
+        return Integer.parseInt(jvm.getVMOption(name).getValue());
+    }
+
+    private long young(ToLongFunction<MemoryUsage> size) {
+        return size.applyAsLong(eden.getUsage()) + 2 * size.applyAsLong(survivor.getUsage());
+    }
+
     private void watch() {
         while (!Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(CHECK_INTERVAL.toNanos());
@@ -59,36 +81,56 @@ final class HeapSizer {
     }
 
     private HeapPolicy.Sample sample() {
-        MemoryUsage ofEden = eden.getUsage();
-        MemoryUsage ofOld = old.getUsage();
         return new HeapPolicy.Sample(
                 System.nanoTime(),
-                ofOld.getUsed(),
-                ofOld.getInit(),
+                old.getUsage().getUsed(),
                 old.getCollectionUsage().getUsed(),
-                TimeUnit.MILLISECONDS.toNanos(youngCollector.getCollectionTime()),
-                ofEden.getCommitted() < ofEden.getMax() / 2);
+                young(MemoryUsage::getCommitted),
+                youngCollector.getCollectionCount(),
+                TimeUnit.MILLISECONDS.toNanos(youngCollector.getCollectionTime()));
     }
 
     private void perform(HeapPolicy.Action action) {
-        long began = System.nanoTime();
-        if (action == HeapPolicy.Action.GROW) {
-            grow();
-        } else {
-            System.gc();
+        HeapPolicy.Sample before = sample();
+        // What will survive is not known yet. Assuming too little would make the heap much too large.
+        long survivingMax = before.oldBytes() + survivor.getUsage().getUsed();
+        int workingFree = Math.max(usualMinFree, freePercent(policy.workingYoungBytes(), survivingMax));
+        switch (action) {
+            case EXPAND -> collect(workingFree, NEVER_SHRINK);
+            case COLLECT -> collect(workingFree, Math.max(workingFree, freePercentAfterStepDown(before)));
+            case GROW -> collect(FREE_PERCENT_WHEN_GROWING, NEVER_SHRINK);
+            case SHRINK -> collect(0, 0);
         }
-        policy.done(action, began, System.nanoTime());
+        policy.done(action, before.atNanos(), System.nanoTime());
+        if (action == HeapPolicy.Action.EXPAND && policy.isBelowWorkingSize(young(MemoryUsage::getCommitted))) {
+            // Much of the old generation was garbage. The node gets time to answer its peers between the two pauses.
+            LockSupport.parkNanos(CHECK_INTERVAL.toNanos());
+            collect(freePercent(policy.workingYoungBytes(), sample().liveBytes()), NEVER_SHRINK);
+        }
+    }
+
+    private int freePercentAfterStepDown(HeapPolicy.Sample now) {
+        return policy.isAboveWorkingSize(now.youngBytes())
+                ? Math.max(usualMaxFree, freePercent(now.youngBytes() * 3 / 4, now.liveBytes()))
+                : NEVER_SHRINK;
+    }
+
+    /** How much of the old generation must be free to get a young generation of this size. */
+    private int freePercent(long youngBytes, long liveBytes) {
+        return Math.clamp(100 - Math.round(100.0 * liveBytes / (oldPerYoung * youngBytes)), 0, 99);
+    }
+
+    private void collect(int minFreePercent, int maxFreePercent) {
+        keepFree(minFreePercent, maxFreePercent);
+        System.gc();
+        // The JVM's own full collections must not undo the choice.
+        keepFree(usualMinFree, NEVER_SHRINK);
     }
 
     /** The JVM refuses a minimum above the maximum at any moment, which dictates the order of the changes. */
-    private static void grow() {
-        HotSpotDiagnosticMXBean jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-        String usualMin = jvm.getVMOption(MIN_FREE).getValue();
-        String usualMax = jvm.getVMOption(MAX_FREE).getValue();
-        jvm.setVMOption(MAX_FREE, "100");
-        jvm.setVMOption(MIN_FREE, FREE_PERCENT_WHEN_GROWING);
-        System.gc();
-        jvm.setVMOption(MIN_FREE, usualMin);
-        jvm.setVMOption(MAX_FREE, usualMax);
+    private void keepFree(int minPercent, int maxPercent) {
+        jvm.setVMOption(MIN_FREE, "0");
+        jvm.setVMOption(MAX_FREE, Integer.toString(maxPercent));
+        jvm.setVMOption(MIN_FREE, Integer.toString(minPercent));
     }
 }

@@ -73,8 +73,8 @@ public final class NodeCommand implements Runnable {
         flags.warnOfSecrets(terminal.err());
         join = join.isEmpty() || join.contains("://") ? join : "http://" + join;
         NodeConfig config = join.isEmpty() ? configured() : joined();
-        var running = RunningNode.start(config, terminal);
         HeapSizer.start();
+        var running = RunningNode.start(config, terminal);
         ServiceStart.tellStarted(terminal.environment(), terminal.err());
         if (endWithStdin) {
             running.endWith(terminal.in());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.parley.http.cli.node.HeapPolicy.Action;
 import dev.parley.http.cli.node.HeapPolicy.Sample;
+import dev.parley.http.cli.node.HeapPolicy.Sizes;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -13,15 +14,59 @@ final class HeapPolicyTest {
     private static final Optional<Action> NOTHING = Optional.empty();
     private static final Optional<Action> COLLECT = Optional.of(Action.COLLECT);
     private static final Optional<Action> GROW = Optional.of(Action.GROW);
+    private static final Optional<Action> EXPAND = Optional.of(Action.EXPAND);
+    private static final Optional<Action> SHRINK = Optional.of(Action.SHRINK);
 
-    private final HeapPolicy policy = new HeapPolicy();
+    private final HeapPolicy policy = new HeapPolicy(new Sizes(16 * MIB, 1_365 * MIB, 16 * MIB));
 
     private Optional<Action> withOld(long atMillis, long oldMib, long liveMib) {
-        return policy.next(new Sample(atMillis * MILLISECOND, oldMib * MIB, 64 * MIB, liveMib * MIB, 0, true));
+        return policy.next(new Sample(atMillis * MILLISECOND, oldMib * MIB, liveMib * MIB, 224 * MIB, 0, 0));
     }
 
     private Optional<Action> withYoungPauses(long atMillis, long pausedMillis, boolean canGrow) {
-        return policy.next(new Sample(atMillis * MILLISECOND, 0, 64 * MIB, 0, pausedMillis * MILLISECOND, canGrow));
+        return policy.next(
+                new Sample(atMillis * MILLISECOND, 0, 0, (canGrow ? 224 : 1_000) * MIB, 0, pausedMillis * MILLISECOND));
+    }
+
+    private Optional<Action> withYoung(long atMillis, long youngMib, long collections) {
+        return policy.next(new Sample(atMillis * MILLISECOND, 30 * MIB, 0, youngMib * MIB, collections, 0));
+    }
+
+    @Test
+    void aLoadExpandsTheYoungGenerationButAStartOrATrickleDoesNot() {
+        assertEquals(NOTHING, withYoung(0, 16, 0));
+        assertEquals(NOTHING, withYoung(1_000, 16, 5));
+        for (int second = 2; second <= 10; second++) {
+            assertEquals(NOTHING, withYoung(second * 1_000L, 16, 4 + second));
+        }
+        assertEquals(EXPAND, withYoung(10_500, 16, 17));
+        assertEquals(NOTHING, withYoung(11_000, 200, 30));
+    }
+
+    @Test
+    void aQuietMinuteShrinksTheHeapAndTheNextLoadExpandsItAtOnce() {
+        assertEquals(NOTHING, withYoung(0, 224, 50));
+        assertEquals(NOTHING, withYoung(30_000, 224, 51));
+        assertEquals(NOTHING, withYoung(89_000, 224, 51));
+        assertEquals(SHRINK, withYoung(90_000, 224, 51));
+        policy.done(Action.SHRINK, 90_000 * MILLISECOND, 90_600 * MILLISECOND);
+
+        assertEquals(NOTHING, withYoung(91_000, 16, 51));
+        assertEquals(EXPAND, withYoung(91_500, 16, 55));
+    }
+
+    @Test
+    void aHeapThatCannotShrinkFurtherIsLeftAlone() {
+        policy.done(Action.SHRINK, 0, 50 * MILLISECOND);
+
+        assertEquals(NOTHING, withYoung(1_000, 60, 50));
+        assertEquals(NOTHING, withYoung(600_000, 60, 50));
+    }
+
+    @Test
+    void theHeapOfAWaitingFleetDoesNotShrink() {
+        assertEquals(NOTHING, withOld(0, 500, 480));
+        assertEquals(NOTHING, withOld(600_000, 500, 480));
     }
 
     @Test
@@ -38,7 +83,10 @@ final class HeapPolicyTest {
 
     @Test
     void aLargeInitialHeapIsNotCollectedEarly() {
-        assertEquals(NOTHING, policy.next(new Sample(0, 2_000 * MIB, 2_700 * MIB, 0, 0, false)));
+        var fixed = new HeapPolicy(new Sizes(1_365 * MIB, 1_365 * MIB, 2_700 * MIB));
+
+        assertEquals(NOTHING, fixed.next(new Sample(0, 2_000 * MIB, 0, 1_365 * MIB, 0, 0)));
+        assertEquals(NOTHING, fixed.next(new Sample(600_000 * MILLISECOND, 20 * MIB, 0, 1_365 * MIB, 0, 0)));
     }
 
     @Test
@@ -75,5 +123,6 @@ final class HeapPolicyTest {
 
         policy.done(Action.GROW, 3_000 * MILLISECOND, 3_500 * MILLISECOND);
         assertEquals(NOTHING, withYoungPauses(5_000, 2_000, true));
+        assertEquals(NOTHING, withYoungPauses(7_000, 3_000, true));
     }
 }
