@@ -3,6 +3,7 @@ package dev.parley.coordination.tls;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.Optional;
+import javax.net.ssl.SSLParameters;
 
 /**
  * How this node speaks with the others over HTTP.
@@ -19,7 +20,13 @@ public record PeerHttp(Optional<NodeTls> tls) {
                 .followRedirects(HttpClient.Redirect.NEVER)
                 .proxy(HttpClient.Builder.NO_PROXY)
                 .connectTimeout(connectWithin);
-        tls.ifPresent(ours -> client.sslContext(ours.peerContext()));
+        if (tls.isPresent()) {
+            client.sslContext(tls.get().peerContext());
+        } else {
+            // Empty parameters leave the defaults in force. Without any, the builder would load the context to ask for
+            // them.
+            client.sslContext(LazyDefaultTls.CONTEXT).sslParameters(new SSLParameters());
+        }
         return client.build();
     }
 

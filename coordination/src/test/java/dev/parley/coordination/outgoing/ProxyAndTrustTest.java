@@ -18,6 +18,8 @@ import java.net.Proxy;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.time.Duration;
@@ -30,6 +32,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -115,6 +118,11 @@ final class ProxyAndTrustTest {
 
     /** The server responds with 204, or with 400 if it sees the proxy's credentials. */
     private CompletableFuture<String> tunnelTo(TestCertificate issuer, int days, String host) throws Exception {
+        return proxyOnce("HTTP/1.0 200 Connection established\r\n\r\n", serve(issuer, days, host));
+    }
+
+    /** Starts an HTTPS server, and returns its port. */
+    private int serve(TestCertificate issuer, int days, String host) throws Exception {
         TestCertificate own = issuer.issue("server", TestCertificate.Usage.SERVER, days, host);
         KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, null);
@@ -131,9 +139,7 @@ final class ProxyAndTrustTest {
                         exchange.getRequestHeaders().containsKey("Proxy-Authorization") ? 400 : 204, -1));
         server.start();
         opened.add(() -> server.stop(0));
-        return proxyOnce(
-                "HTTP/1.0 200 Connection established\r\n\r\n",
-                server.getAddress().getPort());
+        return server.getAddress().getPort();
     }
 
     @Test
@@ -204,6 +210,17 @@ final class ProxyAndTrustTest {
         cas = TrustedCas.only(List.of(TestCertificate.root("other", 2).certificate()), "prometheus.ca-file");
         unused = tunnelTo(ca, 1, "chat.invalid");
         assertFails(ConnectionFailure.class, "https://chat.invalid", "is not trusted", "prometheus.ca-file");
+    }
+
+    @Test
+    void aNodeWithoutTlsStillVerifiesTheCertificateAtAnHttpsUrl() throws Exception {
+        var request = HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + serve(ca, 1, "127.0.0.1")))
+                .build();
+        try (var client = PeerHttp.PLAIN.client(timeout)) {
+            var refused = assertThrows(
+                    SSLHandshakeException.class, () -> client.send(request, HttpResponse.BodyHandlers.discarding()));
+            assertTrue(refused.toString().contains("certification path"), refused::toString);
+        }
     }
 
     @Test
