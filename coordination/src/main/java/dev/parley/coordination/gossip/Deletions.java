@@ -213,6 +213,9 @@ public final class Deletions implements PeerService {
 
     /** Repeats the unconfirmed erasures and forgets the finished ones. Call it about twice a second. */
     public void maintain() {
+        if (all().isEmpty()) {
+            return;
+        }
         long now = nanos.getAsLong();
         Set<String> members = withSelf(mesh.peers());
         Set<String> reachable = withSelf(mesh.reachable());

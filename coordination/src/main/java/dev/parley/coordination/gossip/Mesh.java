@@ -156,6 +156,11 @@ public final class Mesh implements AutoCloseable {
                         .offerUrgent(Priority.CONTROL, new Frame.Letter(service, content).encode());
     }
 
+    /** {@link #sendUrgent} to every peer. It suits periodic reports, for which waking a thread would cost more than sending. */
+    public void sendUrgentToAll(int service, Bytes content) {
+        links.keySet().forEach(node -> sendUrgent(node, service, content));
+    }
+
     /** {@link #send} to every peer. @return to how many */
     public int sendToAll(int service, Priority priority, Bytes content) {
         byte[] message = new Frame.Letter(service, content).encode();
@@ -179,7 +184,7 @@ public final class Mesh implements AutoCloseable {
         while (!closed.get()) {
             sequence++;
             byte[] ping = new Frame.Ping(sequence).encode();
-            links.values().forEach(lanes -> lanes.get(LinkType.CONTROL).offer(Priority.PROBE, ping));
+            links.values().forEach(lanes -> lanes.get(LinkType.CONTROL).offerUrgent(Priority.PROBE, ping));
             if (sequence % TICKS_PER_DATA_PROBE == 0) {
                 links.values().forEach(lanes -> lanes.get(LinkType.DATA).offer(Priority.DATA_PROBE, ping));
             }

@@ -18,12 +18,15 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * What the other nodes report about themselves, twice a second. A report expires, because the thread that sends it can hang while its node
+ * What the other nodes report about themselves, once or twice a second. A report expires, because the thread that sends it can hang while its node
  * still answers probes. Thread-safe.
  */
 public final class NodeReports implements PeerService {
     /** Its number on the links. */
     public static final int SERVICE = 200;
+
+    /** A round lasts half a second. */
+    public static final int ROUNDS_PER_UNCHANGED_REPORT = 2;
 
     /** Longer than an election, so that a node counts as recently ready during one. */
     static final Duration LIFETIME = Duration.ofSeconds(5);

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Decides whether this node's disk has stalled, and whether the node steps aside. It does no I/O and reads no clock. One thread uses it.
@@ -73,7 +74,8 @@ public final class StallPolicy {
         this.runningSinceNanos = nowNanos;
     }
 
-    public Decision decide(Observation seen, Cluster cluster, long nowNanos) {
+    /** @param cluster is asked only during a stall */
+    public Decision decide(Observation seen, Supplier<Cluster> cluster, long nowNanos) {
         boolean wasPaused = nowNanos - observedNanos > PAUSE_MIN.toNanos();
         observedNanos = nowNanos;
         if (wasPaused) {
@@ -93,7 +95,7 @@ public final class StallPolicy {
         return last;
     }
 
-    private Decision decide(Observation seen, Cluster cluster) {
+    private Decision decide(Observation seen, Supplier<Cluster> currentCluster) {
         Set<FileKind> stalled = exceeding(timeoutNanos, seen);
         if (backlogExceeded) {
             // Only a majority without this server can have committed the backlog, whatever the reports say.
@@ -104,6 +106,7 @@ public final class StallPolicy {
             boolean slow = hasEssential(exceeding(timeoutNanos / 2, seen));
             return new Decision(slow ? DiskStatus.State.SLOW : DiskStatus.State.WORKING, stalled, false);
         }
+        Cluster cluster = currentCluster.get();
         boolean serverCanLeave = cluster.hasMajorityWithoutSelf();
         // A server that the majority needs keeps voting. If its own files work, another node can still take over the
         // rest.
@@ -135,6 +138,6 @@ public final class StallPolicy {
     }
 
     private static boolean hasEssential(Set<FileKind> kinds) {
-        return kinds.stream().anyMatch(FileKind::isEssential);
+        return !kinds.isEmpty() && kinds.stream().anyMatch(FileKind::isEssential);
     }
 }

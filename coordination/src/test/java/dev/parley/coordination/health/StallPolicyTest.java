@@ -40,7 +40,7 @@ final class StallPolicyTest {
 
     private Decision step(Observation seen, Cluster cluster) {
         nowNanos += STEP.toNanos();
-        return policy.decide(seen, cluster, nowNanos);
+        return policy.decide(seen, () -> cluster, nowNanos);
     }
 
     /** Returns the last decision. The function is given the time since the first step. */
@@ -161,7 +161,8 @@ final class StallPolicyTest {
                     var cluster = new Cluster(node, healthy, Set.copyOf(nodes));
                     decisions.put(
                             node,
-                            policies.get(node).decide(call(FileKind.ZOOKEEPER, age), cluster, step * STEP.toNanos()));
+                            policies.get(node)
+                                    .decide(call(FileKind.ZOOKEEPER, age), () -> cluster, step * STEP.toNanos()));
                     if ((step + nodes.indexOf(node)) % 5 == 0) {
                         reported.put(node, decisions.get(node).state());
                     }

@@ -7,6 +7,7 @@ import dev.parley.coordination.gossip.NameShares;
 import dev.parley.coordination.gossip.PeerIdentity;
 import dev.parley.coordination.gossip.PeerService;
 import dev.parley.coordination.gossip.Priority;
+import dev.parley.coordination.gossip.RepeatSchedule;
 import dev.parley.coordination.gossip.RetentionLimit;
 import dev.parley.store.chat.Author;
 import dev.parley.store.chat.Erasure;
@@ -46,6 +47,7 @@ public final class Channels implements PeerService, AutoCloseable {
     private static final int ROUND_MESSAGES_MAX = 500;
     private static final int ROUND_BYTES_MAX = 256 << 10;
     private static final Duration COMPARE_EVERY = Duration.ofMillis(500);
+    private static final int ROUNDS_PER_IDLE_COMPARISON = 6;
 
     /** After each round of letters, so that what is published meanwhile shares the next: a letter costs more than its messages. */
     private static final Duration SEND_PAUSE = Duration.ofMillis(5);
@@ -321,8 +323,12 @@ public final class Channels implements PeerService, AutoCloseable {
     /** A message may be lost with its connection, or for want of room: so everybody says now and then how far he is. */
     private void compare() {
         comparing = Optional.of(Thread.currentThread());
+        var schedule = new RepeatSchedule(ROUNDS_PER_IDLE_COMPARISON);
         while (!closed.get()) {
-            mesh.sendToAll(SERVICE, Priority.DATA, newest().encode());
+            Bytes positions = newest().encode();
+            if (schedule.isDue(positions, mesh.reachable())) {
+                mesh.sendToAll(SERVICE, Priority.DATA, positions);
+            }
             deletions.maintain();
             if (!hasReserve && isUpgraded.getAsBoolean()) {
                 hasReserve = true;

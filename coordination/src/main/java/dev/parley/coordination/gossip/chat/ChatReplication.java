@@ -6,6 +6,7 @@ import dev.parley.coordination.gossip.Mesh;
 import dev.parley.coordination.gossip.PeerIdentity;
 import dev.parley.coordination.gossip.PeerService;
 import dev.parley.coordination.gossip.Priority;
+import dev.parley.coordination.gossip.RepeatSchedule;
 import dev.parley.store.chat.Author;
 import dev.parley.store.chat.ChatMessage;
 import dev.parley.store.chat.RoomState;
@@ -49,6 +50,7 @@ final class ChatReplication implements PeerService {
     private static final int HAVE_BYTES = 1_500_000;
 
     private static final Duration COMPARE_EVERY = Duration.ofMillis(500);
+    private static final int ROUNDS_PER_IDLE_COMPARISON = 6;
 
     private final Mesh mesh;
     private final Author self;
@@ -359,9 +361,13 @@ final class ChatReplication implements PeerService {
 
     /** A message may be lost with its connection, so everybody says now and then what he has, in one hash. */
     private void compare() {
+        var schedule = new RepeatSchedule(ROUNDS_PER_IDLE_COMPARISON);
         while (!closed.get()) {
             if (!mesh.peers().isEmpty()) {
-                mesh.sendToAll(Chat.SERVICE, Priority.CHAT, digest().encode());
+                ChatGossip.Digest digest = digest();
+                if (schedule.isDue(digest, mesh.reachable())) {
+                    mesh.sendToAll(Chat.SERVICE, Priority.CHAT, digest.encode());
+                }
             }
             deletions.maintain();
             LockSupport.parkNanos(COMPARE_EVERY.toNanos());

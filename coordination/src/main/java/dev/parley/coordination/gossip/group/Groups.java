@@ -5,6 +5,7 @@ import dev.parley.coordination.gossip.Mesh;
 import dev.parley.coordination.gossip.PeerIdentity;
 import dev.parley.coordination.gossip.PeerService;
 import dev.parley.coordination.gossip.Priority;
+import dev.parley.coordination.gossip.RepeatSchedule;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.MemoryBudget;
@@ -46,6 +47,7 @@ public final class Groups implements PeerService, AutoCloseable {
     private static final int PART_BYTES_MAX = 256 << 10;
     private static final long LOOK_EVERY_NANOS = 50_000_000;
     private static final long SAY_EVERY_NANOS = 1_000_000_000;
+    private static final int ROUNDS_PER_IDLE_COMPARISON = 3;
 
     private final Mesh mesh;
     private final LongSupplier nanos;
@@ -287,6 +289,7 @@ public final class Groups implements PeerService, AutoCloseable {
     private void keep() {
         keeper = Thread.currentThread();
         long saidNanos = nanos.getAsLong();
+        var schedule = new RepeatSchedule(ROUNDS_PER_IDLE_COMPARISON);
         while (!closed.get()) {
             settle(() -> state.expire(nanos.getAsLong()));
             boolean expires;
@@ -295,7 +298,9 @@ public final class Groups implements PeerService, AutoCloseable {
                 if (nanos.getAsLong() - saidNanos >= SAY_EVERY_NANOS) {
                     saidNanos = nanos.getAsLong();
                     settle(state::dropSettledFarewells);
-                    mesh.sendToAll(SERVICE, Priority.CONTROL, new GroupMessage.Newest(state.version()).encode());
+                    if (schedule.isDue(state.version(), mesh.reachable())) {
+                        mesh.sendToAll(SERVICE, Priority.CONTROL, new GroupMessage.Newest(state.version()).encode());
+                    }
                 }
             }
             LockSupport.parkNanos(expires ? LOOK_EVERY_NANOS : SAY_EVERY_NANOS);

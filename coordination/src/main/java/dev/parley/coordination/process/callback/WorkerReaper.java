@@ -59,7 +59,6 @@ public final class WorkerReaper implements AutoCloseable {
     }
 
     private List<StopSchedule.Replaced> ownShare(MapView view) {
-        List<LiveMember> members = LiveMembers.all(view);
         List<Worker> replaced = new ArrayList<>();
         Set<String> starting = new HashSet<>();
         for (Worker worker : Workers.all(view)) {
@@ -70,6 +69,10 @@ public final class WorkerReaper implements AutoCloseable {
             }
         }
         interval = StopSchedule.roundInterval(replaced.size());
+        if (replaced.isEmpty()) {
+            return List.of();
+        }
+        List<LiveMember> members = LiveMembers.all(view);
         Map<String, List<LiveMember>> eligibleByUrl = new HashMap<>();
         return replaced.stream()
                 .filter(worker ->

@@ -4,6 +4,7 @@ import dev.parley.coordination.gossip.PeerAddress;
 import dev.parley.http.node.directory.MemberFile;
 import dev.parley.http.node.runtime.StopSignal;
 import dev.parley.store.replica.Replica;
+import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.Members;
 import java.time.Duration;
@@ -24,6 +25,8 @@ final class MemberWatch implements AutoCloseable {
     private final Consumer<List<PeerAddress>> told;
     private final StopSignal pause = new StopSignal();
     private List<PeerAddress> known;
+    private Position readAt = Position.START;
+    private List<PeerAddress> read = List.of();
 
     MemberWatch(MemberFile file, Replica replica, Consumer<List<PeerAddress>> told) {
         this.file = file;
@@ -57,14 +60,18 @@ final class MemberWatch implements AutoCloseable {
 
     /** Empty while the tables cannot be read, or know nobody. A stale read would have a barrier appended, once a second for ever. */
     private Optional<List<PeerAddress>> registered() {
-        return replica.view().map(MemberWatch::members).filter(members -> !members.isEmpty());
+        return replica.view().map(this::members).filter(members -> !members.isEmpty());
     }
 
-    private static List<PeerAddress> members(StateView newest) {
+    private List<PeerAddress> members(StateView newest) {
         try (newest) {
-            return Members.all(newest).stream()
-                    .map(member -> new PeerAddress(member.node(), member.url()))
-                    .toList();
+            if (!newest.position().equals(readAt)) {
+                read = Members.all(newest).stream()
+                        .map(member -> new PeerAddress(member.node(), member.url()))
+                        .toList();
+                readAt = newest.position();
+            }
+            return read;
         }
     }
 

@@ -4,7 +4,7 @@ import dev.parley.coordination.event.Event;
 import dev.parley.coordination.event.EventLog;
 import dev.parley.coordination.gossip.Mesh;
 import dev.parley.coordination.gossip.PeerIdentity;
-import dev.parley.coordination.gossip.Priority;
+import dev.parley.coordination.gossip.RepeatSchedule;
 import dev.parley.coordination.health.LivenessReconciler;
 import dev.parley.coordination.health.LoopSupervisor;
 import dev.parley.coordination.health.NodeReports;
@@ -68,6 +68,7 @@ final class NodeMonitor implements AutoCloseable {
     private final AtomicBoolean closed = new AtomicBoolean();
     private final AtomicReference<NodeLife> life = new AtomicReference<>(NodeLife.STARTING);
     private final SuspectTracker suspicions = new SuspectTracker();
+    private final RepeatSchedule reportSchedule = new RepeatSchedule(NodeReports.ROUNDS_PER_UNCHANGED_REPORT);
     private Agreed agreed = new Agreed(Position.START, List.of());
     private Optional<EventLog.Hold> rebuildHold = Optional.empty();
     private String failing = "";
@@ -197,7 +198,9 @@ final class NodeMonitor implements AutoCloseable {
         if (round) {
             var status = parts.replica().status();
             var report = new NodeReports.Report(status.ready(), parts.board().isDraining(), status.revision());
-            parts.mesh().sendToAll(NodeReports.SERVICE, Priority.CONTROL, report.encode());
+            if (reportSchedule.isDue(report, parts.mesh().reachable())) {
+                parts.mesh().sendUrgentToAll(NodeReports.SERVICE, report.encode());
+            }
         }
     }
 

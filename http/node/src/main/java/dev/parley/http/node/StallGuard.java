@@ -1,7 +1,7 @@
 package dev.parley.http.node;
 
 import dev.parley.coordination.gossip.Mesh;
-import dev.parley.coordination.gossip.Priority;
+import dev.parley.coordination.gossip.RepeatSchedule;
 import dev.parley.coordination.health.DiskReports;
 import dev.parley.coordination.health.DiskStatus;
 import dev.parley.coordination.health.NodeReports;
@@ -52,6 +52,7 @@ final class StallGuard {
     private final Parts parts;
     private final String self;
     private final StallPolicy policy;
+    private final RepeatSchedule reportSchedule = new RepeatSchedule(NodeReports.ROUNDS_PER_UNCHANGED_REPORT);
     private Decision previous = new Decision(DiskStatus.State.WORKING, Set.of(), false);
 
     StallGuard(Duration stallTimeout, Parts parts) {
@@ -87,7 +88,7 @@ final class StallGuard {
                 parts.disk().oldestUnfinished(),
                 parts.replica().silence(),
                 server.map(EmbeddedZooKeeper::unwrittenBytes).orElse(0L));
-        Decision decision = policy.decide(seen, cluster(), parts.nanos().getAsLong());
+        Decision decision = policy.decide(seen, this::cluster, parts.nanos().getAsLong());
         if (isReportDue || !decision.equals(previous)) {
             report(decision, seen, server.flatMap(EmbeddedZooKeeper::serving));
             logChange(decision, seen);
@@ -115,16 +116,20 @@ final class StallGuard {
     }
 
     private void report(Decision decision, StallPolicy.Observation seen, Optional<ServingMember> serving) {
+        OptionalLong leaderEpoch = serving.filter(ServingMember::isLeader)
+                .map(leader -> OptionalLong.of(leader.voter().epoch()))
+                .orElseGet(OptionalLong::empty);
         var status = new DiskStatus(
                 decision.state(),
                 labels(decision),
                 oldestEssential(seen.oldestCalls()),
                 parts.disk().recentSyncs(),
-                serving.filter(ServingMember::isLeader)
-                        .map(leader -> OptionalLong.of(leader.voter().epoch()))
-                        .orElseGet(OptionalLong::empty));
+                leaderEpoch);
         parts.reports().disks().put(self, status);
-        parts.mesh().sendToAll(DiskReports.SERVICE, Priority.CONTROL, status.encode());
+        // The measured times differ in nearly every report, so they do not count as a change.
+        if (reportSchedule.isDue(List.of(decision, leaderEpoch), parts.mesh().reachable())) {
+            parts.mesh().sendUrgentToAll(DiskReports.SERVICE, status.encode());
+        }
     }
 
     private static List<String> labels(Decision decision) {

@@ -8,6 +8,7 @@ import dev.parley.http.fleet.TargetSurvey;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.MapView;
 import dev.parley.store.replica.Replica;
+import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.ClusterClock;
 import dev.parley.store.view.Rollout;
@@ -46,6 +47,8 @@ public final class CensusLoop {
     private final InstanceReads instances;
     private final LongSupplier nanos;
     private final Map<Long, Attempt> latestByRollout = new HashMap<>();
+    private Position observed = Position.START;
+    private List<Long> underWay = List.of();
 
     /** The roll-outs that were under way when this node started, whose instances may still be reconnecting. */
     private List<Long> inherited = List.of();
@@ -86,16 +89,21 @@ public final class CensusLoop {
     }
 
     private void round(StateView view) {
-        instances.observe(view);
-        directory.observe(view);
+        if (!view.position().equals(observed)) {
+            instances.observe(view);
+            directory.observe(view);
+            underWay = Rollouts.underWay(view);
+            observed = view.position();
+        }
         Replica.Status status = replica.status();
-        List<Long> underWay = Rollouts.underWay(view);
         if (readyNanos.isEmpty() && status.ready()) {
             readyNanos = OptionalLong.of(nanos.getAsLong());
             inherited = underWay;
         }
         latestByRollout.keySet().retainAll(underWay);
-        if (!status.leader() || census.filter(Thread::isAlive).isPresent()) {
+        if (underWay.isEmpty()
+                || !status.leader()
+                || census.filter(Thread::isAlive).isPresent()) {
             return;
         }
         long age = ClusterClock.ageMillis(view);
