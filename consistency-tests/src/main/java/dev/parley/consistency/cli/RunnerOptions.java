@@ -9,6 +9,7 @@ import dev.parley.consistency.cluster.Endpoints;
 import dev.parley.consistency.cluster.EtcdProcesses;
 import dev.parley.consistency.cluster.LocalProcesses;
 import dev.parley.consistency.cluster.NodeBuild;
+import dev.parley.consistency.cluster.WithNonVoters;
 import dev.parley.consistency.fault.Faults;
 import dev.parley.consistency.run.RepeatOptions;
 import java.io.PrintWriter;
@@ -23,6 +24,7 @@ import picocli.CommandLine.Option;
 
 /** Where the cluster under test comes from. */
 final class RunnerOptions {
+    private static final int NON_VOTERS_MAX = 20;
 
     @Option(
             names = "--endpoints",
@@ -45,6 +47,13 @@ final class RunnerOptions {
             defaultValue = "3",
             description = "Number of nodes: 1, 3 or 5. Default: ${DEFAULT-VALUE}.")
     private int nodes;
+
+    @Option(
+            names = "--non-voters",
+            paramLabel = "N",
+            description = "Add this many nodes that do not vote, up to " + NON_VOTERS_MAX
+                    + ". Requires --runner docker and 3 or 5 nodes.")
+    private int nonVoters;
 
     @Option(
             names = "--zookeeper",
@@ -100,6 +109,10 @@ final class RunnerOptions {
         return secure;
     }
 
+    boolean hasNonVoters() {
+        return nonVoters > 0;
+    }
+
     boolean hasEmbeddedEnsembleInContainers() {
         return !usesProcesses() && zookeeper.equals("embedded") && nodes > 1;
     }
@@ -122,6 +135,18 @@ final class RunnerOptions {
      * @throws IllegalArgumentException when the options contradict each other
      */
     Cluster open(Path directory, List<String> faults, boolean secured) {
+        if (nonVoters < 0 || nonVoters > NON_VOTERS_MAX) {
+            throw new IllegalArgumentException("--non-voters must be between 0 and " + NON_VOTERS_MAX);
+        }
+        if (hasNonVoters() && (!endpoints.isEmpty() || usesProcesses() || nodes == 1)) {
+            throw new IllegalArgumentException(
+                    "--non-voters needs --runner docker and 3 or 5 nodes, and cannot be used with --endpoints");
+        }
+        Cluster founders = openFounders(directory, faults, secured);
+        return hasNonVoters() ? new WithNonVoters(founders, nonVoters) : founders;
+    }
+
+    private Cluster openFounders(Path directory, List<String> faults, boolean secured) {
         if (secured && (!endpoints.isEmpty() || usesProcesses() || !zookeeper.equals("embedded"))) {
             throw new IllegalArgumentException(
                     "--secure needs --runner docker and --zookeeper embedded, and cannot be used with --endpoints");
@@ -173,6 +198,7 @@ final class RunnerOptions {
         }
         String cluster = endpoints.isEmpty()
                 ? " --runner " + runner + " --nodes " + nodes
+                        + RepeatOptions.unlessDefault("--non-voters", nonVoters, 0)
                         + (zookeeper.equals("external") ? " --zookeeper external" : "")
                         + (secured ? " --secure" : "") + (variant.isEmpty() ? "" : " --variant " + variant)
                 : " --endpoints "

@@ -152,6 +152,7 @@ final class SuiteCommand implements Callable<Integer> {
                 .filter(run -> workloads.isEmpty() || workloads.contains(run.workload()))
                 .filter(run -> runner.hasEmbeddedEnsembleInContainers()
                         || !(run.changesVoters() || run.isDisaster() || run.isSecure()))
+                .filter(run -> !runner.hasNonVoters() || !(run.changesVoters() || run.isDisaster()))
                 .filter(run -> groups.isEmpty() || groups.contains(run.group()))
                 .filter(run ->
                         !runner.usesProcesses() || extent.quick || run.group().equals("process"))

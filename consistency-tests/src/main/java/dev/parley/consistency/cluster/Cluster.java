@@ -15,6 +15,11 @@ public interface Cluster extends AutoCloseable {
         return List.of();
     }
 
+    /** Returns the machines that form ZooKeeper's ensemble when the cluster starts. A write needs a majority of them. */
+    default List<Machine> voters() {
+        return servers().isEmpty() ? machines() : servers();
+    }
+
     Set<Ability> abilities();
 
     /** Returns the IP address at which the nodes reach the machine that runs the suite. */

@@ -91,7 +91,9 @@ public final class DiskDamage implements Fault {
         begun = true;
         List<Machine> machines = cluster.machines();
         Polling.require(() -> MachineProbe.areReady(machines), READY_WITHIN, "not every node was ready");
-        Machine machine = target.orElseGet(() -> machines.get(random.nextInt(machines.size())));
+        List<Machine> candidates =
+                damage == Damage.WIPE_ZOOKEEPER && cluster.servers().isEmpty() ? cluster.voters() : machines;
+        Machine machine = target.orElseGet(() -> candidates.get(random.nextInt(candidates.size())));
         // A node that has just started has nothing but its log, and a journal begins anew whenever tables hold its
         // content.
         Polling.await(() -> !machine.onDisk(damage.find).isBlank(), WRITTEN_WITHIN);

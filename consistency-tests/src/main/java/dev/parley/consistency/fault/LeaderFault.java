@@ -23,10 +23,7 @@ final class LeaderFault implements Fault {
         OF_NODES;
 
         Optional<Machine> find(Cluster cluster) {
-            List<Machine> candidates =
-                    this == Leader.OF_ZOOKEEPER && !cluster.servers().isEmpty()
-                            ? cluster.servers()
-                            : cluster.machines();
+            List<Machine> candidates = this == Leader.OF_ZOOKEEPER ? cluster.voters() : cluster.machines();
             return Polling.find(
                     () -> candidates.stream()
                             .filter(machine -> machine.state() == Machine.State.RUNNING && is(machine))

@@ -144,7 +144,7 @@ final class Partition implements Fault {
     }
 
     private String leaderSilent(Cluster cluster) {
-        List<Machine> members = cluster.servers().isEmpty() ? cluster.machines() : cluster.servers();
+        List<Machine> members = cluster.voters();
         Machine leader = members.stream()
                 .filter(Machine::leadsZooKeeper)
                 .findFirst()

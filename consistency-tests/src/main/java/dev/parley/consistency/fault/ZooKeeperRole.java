@@ -24,7 +24,9 @@ public enum ZooKeeperRole {
                     .orElseThrow(() -> new ClusterException("ZooKeeper has no leader"));
             candidates = this == LEADER
                     ? List.of(leader)
-                    : candidates.stream().filter(node -> !node.equals(leader)).toList();
+                    : cluster.voters().stream()
+                            .filter(node -> !node.equals(leader))
+                            .toList();
         }
         return candidates.get(random.nextInt(candidates.size()));
     }

@@ -35,10 +35,9 @@ record Availability(Duration bound, Duration timeout) {
     private static final Duration PROMPT = Duration.ofMillis(500);
     private static final String KEY = "consistency/availability";
 
-    /** Returns the nodes that must stay available without the victims. There are none unless a majority remains, also of external servers. */
+    /** Returns the nodes that must stay available without the victims. There are none unless a majority remains, also of the voters. */
     static List<Machine> majority(Cluster cluster, List<Machine> victims) {
-        boolean hasQuorum = cluster.servers().isEmpty()
-                || !majorityOf(cluster.servers(), victims).isEmpty();
+        boolean hasQuorum = !majorityOf(cluster.voters(), victims).isEmpty();
         return hasQuorum && !victims.isEmpty() ? majorityOf(cluster.machines(), victims) : List.of();
     }
 

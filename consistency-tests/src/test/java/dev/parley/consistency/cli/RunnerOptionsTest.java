@@ -14,6 +14,11 @@ class RunnerOptionsTest {
                 repeated("--image", "parley:rc1-test", "--jar", "/opt/team's builds/parley.jar"));
     }
 
+    @Test
+    void theCommandThatRepeatsARunKeepsTheNonVoters() {
+        assertEquals(" --runner docker --nodes 3 --non-voters 6", repeated("--non-voters", "6"));
+    }
+
     private static String repeated(String... arguments) {
         return CommandLine.populateCommand(new RunnerOptions(), arguments).command(false);
     }

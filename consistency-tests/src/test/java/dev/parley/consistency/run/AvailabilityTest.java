@@ -7,10 +7,12 @@ import com.sun.net.httpserver.HttpServer;
 import dev.parley.consistency.checker.Validity;
 import dev.parley.consistency.checker.Verdict;
 import dev.parley.consistency.client.NodeClient;
+import dev.parley.consistency.cluster.Ability;
 import dev.parley.consistency.cluster.Cluster;
 import dev.parley.consistency.cluster.Endpoints;
 import dev.parley.consistency.cluster.Machine;
 import dev.parley.consistency.cluster.Polling;
+import dev.parley.consistency.cluster.WithNonVoters;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,7 +20,9 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -95,5 +99,34 @@ class AvailabilityTest {
         assertEquals(machines.subList(1, 3), Availability.majority(cluster, machines.subList(0, 1)));
         assertEquals(List.of(), Availability.majority(cluster, machines.subList(0, 2)));
         assertEquals(List.of(), Availability.majority(cluster, List.of()));
+    }
+
+    @Test
+    void nodesWithoutAVoteMustStayAvailableButMakeNoQuorum() {
+        List<Machine> nine = new Endpoints(Collections.nCopies(9, URI.create("http://unused.invalid"))).machines();
+        Cluster cluster = new WithNonVoters(new Growing(nine.subList(0, 3), nine.listIterator(3)), 6);
+        assertEquals(nine.subList(1, 9), Availability.majority(cluster, nine.subList(0, 1)));
+        assertEquals(nine.subList(0, 5), Availability.majority(cluster, nine.subList(5, 9)));
+        assertEquals(List.of(), Availability.majority(cluster, nine.subList(0, 2)));
+    }
+
+    private record Growing(List<Machine> machines, Iterator<Machine> spares) implements Cluster {
+        @Override
+        public Machine grow() {
+            return spares.next();
+        }
+
+        @Override
+        public Set<Ability> abilities() {
+            return Set.of(Ability.MEMBERSHIP);
+        }
+
+        @Override
+        public String describe() {
+            return "machines that are never contacted";
+        }
+
+        @Override
+        public void close() {}
     }
 }
