@@ -115,7 +115,8 @@ final class HeapPolicy {
 
     private boolean isBusy(Sample now) {
         long earlier = Math.max(window.getFirst().youngCollections(), COLLECTIONS_OF_A_START);
-        return now.youngCollections() - earlier >= BUSY_COLLECTIONS_PER_WINDOW || areYoungCollectionsCostly(now);
+        long recent = now.youngCollections() - earlier;
+        return recent >= BUSY_COLLECTIONS_PER_WINDOW || (recent > 0 && areYoungCollectionsCostly(now));
     }
 
     private boolean areYoungCollectionsCostly(Sample now) {

@@ -44,6 +44,13 @@ final class HeapPolicyTest {
     }
 
     @Test
+    void slowYoungCollectionsExpandTheHeapOnlyAfterTheStart() {
+        assertEquals(NOTHING, withYoung(0, 16, 3));
+        assertEquals(NOTHING, policy.next(new Sample(2_000 * MILLISECOND, 0, 0, 16 * MIB, 4, 600 * MILLISECOND)));
+        assertEquals(EXPAND, policy.next(new Sample(4_000 * MILLISECOND, 0, 0, 16 * MIB, 6, 1_200 * MILLISECOND)));
+    }
+
+    @Test
     void aQuietMinuteShrinksTheHeapAndTheNextLoadExpandsItAtOnce() {
         assertEquals(NOTHING, withYoung(0, 224, 50));
         assertEquals(NOTHING, withYoung(30_000, 224, 51));
