@@ -94,13 +94,18 @@ public final class StoreFiles implements Checkpoints {
         }
         TableStore store = tables.join();
         long deadline = nanos.getAsLong() + patience.toNanos();
+        boolean isRequested = false;
         do {
             Checkpoint newest = store.checkpoint();
             if (newest.position().applied().compareTo(least) >= 0) {
                 return Optional.of(newest);
             }
             newest.close();
-            store.requestFlush();
+            if (!isRequested) {
+                // The entry is applied, so one flush covers it. A request during that flush would cause another one.
+                store.requestFlush();
+                isRequested = true;
+            }
             LockSupport.parkNanos(LOOK_EVERY_NANOS);
         } while (nanos.getAsLong() - deadline < 0);
         return Optional.empty();
