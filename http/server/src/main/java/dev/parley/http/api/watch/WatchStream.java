@@ -76,6 +76,11 @@ final class WatchStream implements Answer.Stream {
     @Override
     public boolean writeNext(OutputStream out, Runnable again) throws IOException {
         if (begun) {
+            // A hang-up ends the rest without the replica's answer, so reading on would pass every revision since the
+            // rest began.
+            if (hasHungUp()) {
+                return false;
+            }
             watcher.skipUnchanged();
         } else if (!begin(out)) {
             return false;
@@ -84,7 +89,7 @@ final class WatchStream implements Answer.Stream {
             if (!writeWhatIsThere(out)) {
                 return false;
             }
-            if (mustCheckClient.getAndSet(false) && parts.clientGone().getAsBoolean()) {
+            if (hasHungUp()) {
                 return false;
             }
             Duration silence = Duration.ofNanos(parts.nanos().getAsLong() - writtenNanos);
@@ -111,6 +116,10 @@ final class WatchStream implements Answer.Stream {
     void checkClientSoon() {
         mustCheckClient.set(true);
         watcher.wake();
+    }
+
+    private boolean hasHungUp() {
+        return mustCheckClient.getAndSet(false) && parts.clientGone().getAsBoolean();
     }
 
     private boolean begin(OutputStream out) throws IOException {

@@ -236,7 +236,7 @@ class WatchResourceTest {
     }
 
     @Test
-    void aHangUpEndsAnIdleStreamWithoutWaitingForABookmark() {
+    void aHangUpEndsAnIdleStreamWithoutWaitingForABookmarkOrReadingTheHistory() {
         var replica = new MeteredReplica(server.node().replica());
         try (TestServer silent = TestServer.listen(
                 replica,
@@ -256,6 +256,20 @@ class WatchResourceTest {
                 await(() -> silent.get("/v1/watches").json().get("count").asInt() == 0);
                 await(() -> replica.waiting(Keyspace.KV) == 0);
             }
+
+            int unrelatedWrites = 500;
+            int workBefore;
+            try (SseClient client = SseClient.open(silent, "/v1/watch?key=w/idle")) {
+                client.next();
+                await(() -> replica.waiting(Keyspace.KV) == 1);
+                for (int i = 0; i < unrelatedWrites; i++) {
+                    put("w/unrelated", "x");
+                }
+                workBefore = replica.work();
+            }
+            await(() -> silent.get("/v1/watches").json().get("count").asInt() == 0);
+            int work = replica.work() - workBefore;
+            assertTrue(work < unrelatedWrites, work + " reads");
         }
     }
 
