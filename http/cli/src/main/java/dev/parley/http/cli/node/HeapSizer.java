@@ -102,11 +102,20 @@ final class HeapSizer {
             case SHRINK -> collect(0, 0);
         }
         policy.done(action, before.atNanos(), System.nanoTime());
-        if (action == HeapPolicy.Action.EXPAND && policy.isBelowWorkingSize(young(MemoryUsage::getCommitted))) {
-            // Much of the old generation was garbage. The node gets time to answer its peers between the two pauses.
+        if (action == HeapPolicy.Action.EXPAND && isExpansionIncomplete()) {
+            // The node gets time to answer its peers between the two pauses.
             LockSupport.parkNanos(CHECK_INTERVAL.toNanos());
             collect(freePercent(policy.workingYoungBytes(), sample().liveBytes()), NEVER_SHRINK);
         }
+    }
+
+    /**
+     * The young generation stays too small if much of the old one was garbage. If instead the survivors did not fit into the old generation,
+     * the JVM considers the heap almost full, and allocates in the old generation rather than collecting the young one.
+     */
+    private boolean isExpansionIncomplete() {
+        return policy.isBelowWorkingSize(young(MemoryUsage::getCommitted))
+                || eden.getCollectionUsage().getUsed() > 0;
     }
 
     private int freePercentAfterStepDown(HeapPolicy.Sample now) {
