@@ -31,7 +31,7 @@ final class OpenWatch {
     @Nullable
     SharedWait changeWait;
 
-    /** Set while the replica is being asked if the watch has missed anything in revisions that were compacted. */
+    /** Set while the replica is being asked if the watch has missed anything in revisions that it will not read. */
     @Nullable
     SharedWait gapCheck;
 

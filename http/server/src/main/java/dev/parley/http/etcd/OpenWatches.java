@@ -38,6 +38,9 @@ final class OpenWatches {
     /** So much is read at once, so that a state is not held for long. */
     static final int BYTES_AT_ONCE = 64 << 10;
 
+    /** An idle watch that is further behind asks the replica instead of reading, which costs less but waits for the replica's next tick. */
+    static final int REVISIONS_READ_FOR_PROGRESS_MAX = 1_024;
+
     /** The heap that a watch takes besides the copies of its keys. */
     private static final int IDLE_WATCH_BYTES = 800;
 
@@ -169,7 +172,14 @@ final class OpenWatches {
     /** The client wants to know up to which revision it has seen everything. */
     void askForProgress() {
         progressAsked = true;
-        awake.addAll(byId.values());
+        long readableFrom = newestRevision() - REVISIONS_READ_FOR_PROGRESS_MAX;
+        for (OpenWatch watch : byId.values()) {
+            if (watch.changeWait != null && watch.cursor.next() < readableFrom) {
+                checkGap(watch);
+            } else {
+                awake.add(watch);
+            }
+        }
     }
 
     /** Whether the replica has ended a wait since {@link #nextEvents} last ran. */
@@ -286,7 +296,7 @@ final class OpenWatches {
     }
 
     /**
-     * A watch that was woken for progress has not read the revisions since it began to rest, and some have been compacted. The replica
+     * A watch that was woken for progress has not read the revisions since it began to rest, which are many or compacted. The replica
      * has been following them for the watch, so it can tell whether any of them changed the range.
      */
     private void checkGap(OpenWatch watch) {

@@ -2,6 +2,7 @@ package dev.parley.http.etcd;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -112,6 +113,35 @@ class OpenWatchesTest {
             watches.nextEvents();
         }
         assertEquals(alone, workOfAChange(500));
+    }
+
+    @Test
+    void progressAfterManyUnrelatedRevisionsDoesNotReadThem() {
+        long changed = watch("a", 0);
+        watch("b", 0);
+        drain();
+        for (int i = 0; i <= OpenWatches.REVISIONS_READ_FOR_PROGRESS_MAX; i++) {
+            put("unrelated", 1);
+        }
+        long newest = put("a", 1);
+        int before = replica.work();
+
+        watches.askForProgress();
+        List<WatchResponse> responses = new ArrayList<>();
+        assertTimeoutPreemptively(TIMEOUT, () -> {
+            while (responses.size() < 2) {
+                responses.addAll(watches.nextEvents());
+                while (responses.size() < 2 && !watches.isAnyWoken()) {
+                    Thread.sleep(1);
+                }
+            }
+        });
+
+        assertEquals(
+                List.of(changed, -1L),
+                responses.stream().map(WatchResponse::getWatchId).toList());
+        assertEquals(newest, responses.getLast().getHeader().getRevision());
+        assertTrue(replica.work() - before < 100, () -> "work: " + (replica.work() - before));
     }
 
     @Test
