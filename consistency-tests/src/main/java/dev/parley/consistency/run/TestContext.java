@@ -146,15 +146,15 @@ public final class TestContext implements AutoCloseable {
 
     public void awaitReady(Machine machine) {
         if (!Polling.await(() -> isReady(machine), READY_WITHIN)) {
-            throw new ClusterException(machine.name() + " was not ready within " + READY_WITHIN.toSeconds() + " s; "
-                    + cluster.machines().stream().map(this::readiness).collect(Collectors.joining("; ")));
+            throw new ClusterException(
+                    machine.name() + " was not ready within " + READY_WITHIN.toSeconds() + " s; " + describeNodes());
         }
     }
 
     /** Covers every node in a report, because one node is often waiting for another. */
     String readiness(Machine machine) {
         if (machine.state() == Machine.State.DOWN) {
-            return machine.name() + " is down";
+            return machine.name() + " is down, with the exit codes " + machine.exitCodes();
         }
         Reply reply = MachineProbe.ask(machine, "GET", "/readyz");
         if (reply.status() == 0) {
@@ -195,9 +195,28 @@ public final class TestContext implements AutoCloseable {
     /** Waits until every node is ready, and lets the workload prepare. */
     public void prepare() {
         awaitReady();
-        if (!Polling.attempt(PREPARE_ATTEMPTS, () -> workload.prepare(workedThrough()))) {
-            throw new ClusterException("the cluster did not accept the initial writes of the workload");
+        try {
+            if (!Polling.attempt(PREPARE_ATTEMPTS, () -> workload.prepare(workedThrough()))) {
+                throw new ClusterException("the cluster did not accept the initial writes of the workload");
+            }
+        } catch (ClusterException failure) {
+            throw new ClusterException(failure.getMessage() + "; " + describeNodes(), failure);
         }
+    }
+
+    /** A build server often keeps only the message of a failure, and not the logs of the nodes. */
+    private String describeNodes() {
+        return cluster.machines().stream()
+                .map(machine -> readiness(machine) + lastWarning(machine))
+                .collect(Collectors.joining("; "));
+    }
+
+    private static String lastWarning(Machine machine) {
+        return machine.searchLog("level=").reversed().stream()
+                .filter(line -> line.contains("level=WARN") || line.contains("level=ERROR"))
+                .findFirst()
+                .map(line -> ", and its last warning was [" + line + "]")
+                .orElse("");
     }
 
     /** Performs operations of the workload through a node until so many of this name have succeeded. */
