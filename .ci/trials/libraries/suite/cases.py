@@ -3,6 +3,7 @@
 import re
 import threading
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor, wait
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 from programs import Json
@@ -280,14 +281,13 @@ def service_late_failure(trial: Trial) -> None:
     trial.set({"db.pool": 20})
     services = [trial.service(trial.directory / f"cache-{number}") for number in range(3)]
     eventually("the pools", [20, 20, 20], lambda: [service.pool() for service in services])
-    rollout = trial.roll_out({"db.pool": 5000})
     affected: set[str] = set()
-
-    def state() -> object:
-        affected.update(service.name for service in services if service.pool() != 20)
-        return trial.cluster.call("GET", rollout)["state"]
-
-    eventually("the roll-out's state", "stopped", state)
+    # The canary has the value for only a few seconds, so the samples must not wait for the cluster.
+    with ThreadPoolExecutor(1) as administrator:
+        stopped = administrator.submit(lambda: trial.await_state(trial.roll_out({"db.pool": 5000}), "stopped"))
+        while not wait([stopped], timeout=0.1).done:
+            affected.update(service.name for service in services if service.pool() == 5000)
+    stopped.result()
     expect("the number of instances that got the value", 1, len(affected))
     eventually("the pools", [20, 20, 20], lambda: [service.pool() for service in services])
 

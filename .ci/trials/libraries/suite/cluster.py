@@ -135,8 +135,15 @@ class Cluster:
         }
         command = [self._launcher, "node", *(f"--{name}={value}" for name, value in settings.items())]
         with (self._directory / f"n{node}.out").open("w") as output:
+            # Linux divides processor time by sessions. In the suite's session, all nodes together would get the share of one program.
             self._processes[node] = subprocess.Popen(
-                command, cwd=self._directory, env=clean_environment(), stdin=subprocess.DEVNULL, stdout=output, stderr=output
+                command,
+                cwd=self._directory,
+                env=clean_environment(),
+                stdin=subprocess.DEVNULL,
+                stdout=output,
+                stderr=output,
+                start_new_session=True,
             )
 
     def _await_ready(self) -> None:

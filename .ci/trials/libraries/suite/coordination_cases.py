@@ -156,7 +156,9 @@ def operator_interferes(trial: Trial) -> None:
     eventually("the number of terms", 1, lambda: len(adapter.events("term-began")))
     trial.cluster.call("DELETE", f"/v1/elections/{trial.app}/holders/{adapter.events('term-began')[0]['token']}")
     trial.cluster.call("DELETE", f"/v1/kv/{key}")
-    eventually("the lists", [["a:1"], [], ["a:1"]], lambda: [event["addresses"] for event in adapter.events("instances")[-3:]])
+    # A library may skip the empty list, if it receives the deletion together with the new registration.
+    eventually("the registrations", [key], lambda: [item["key"] for item in trial.cluster.call("GET", f"/v1/kv?prefix={key}")["items"]])
+    await_list(adapter, ["a:1"])
     eventually("the numbers of terms", [2, 1], lambda: [len(adapter.events(kind)) for kind in ("term-began", "term-ended")])
 
 

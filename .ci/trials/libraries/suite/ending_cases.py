@@ -90,7 +90,8 @@ def supervise(ending: Ending, kind: str, pool: int, successor: str, trial: Trial
             time.sleep(0.2)
         if pool == BAD or first_canary.acquire(blocking=False):
             time.sleep(LIFE_SECONDS)
-            with suppress(BrokenPipeError):
+            # The case may have ended meanwhile, and closed the pipe.
+            with suppress(BrokenPipeError, ValueError):
                 program.tell(ending.cause)
 
     def start(name: str) -> Program:

@@ -63,6 +63,7 @@ class Run:
     def __init__(self, case: Case, trial: Trial) -> None:
         self.trial = trial
         self.passed: bool | None = None
+        self.report = ""
         self._parts = self._all_parts(case)
         self._seconds = 0.0
 
@@ -84,7 +85,8 @@ class Run:
         self._seconds += time.monotonic() - began
         if self.passed is not None:
             self.trial.end()
-            sys.stdout.write(f"{details}{self.trial.app}: {'passed' if self.passed else 'FAILED'} after {self._seconds:.0f} s\n")
+            self.report = f"{details}{self.trial.app}: {'passed' if self.passed else 'FAILED'} after {self._seconds:.0f} s\n"
+            sys.stdout.write(self.report)
 
     def _describe(self, failure: Exception) -> str:
         frames = [frame for frame in traceback.extract_tb(failure.__traceback__) if frame.filename.endswith("cases.py")]
@@ -161,6 +163,8 @@ def run_suite(libraries: list[str], only: str, exhaustive: bool, release: str, w
         cluster.stop()
     passed = sum(run.passed is True for run in runs)
     failed = len(runs) - passed + len(libraries) - len(installed)
+    # The gate shows only the end of the output.
+    sys.stdout.writelines(run.report for run in runs if not run.passed)
     print(f"finished after {time.monotonic() - began:.0f} s\n{passed} passed, {failed} failed")
     return failed
 

@@ -36,8 +36,10 @@ class Program:
         threading.Thread(target=self._read, daemon=True).start()
 
     def _read(self) -> None:
-        for line in self._process.stdout or ():
-            self.received(line.rstrip("\n"))
+        if self._process.stdout:
+            with self._process.stdout as output:
+                for line in output:
+                    self.received(line.rstrip("\n"))
         self.ended()
 
     def received(self, line: str) -> None:
@@ -71,6 +73,10 @@ class Program:
         if self._process.poll() is None:
             os.killpg(self._process.pid, signal.SIGKILL)
             self._process.wait()
+        # A whole run starts so many programs that their pipes would exceed the usual limit of open files.
+        if self._process.stdin:
+            with suppress(BrokenPipeError):
+                self._process.stdin.close()
 
 
 class Adapter(Program):
