@@ -47,7 +47,7 @@ def table(repetitions: bool) -> list[Step]:
              needs=("images", "jars")),
     ] if repetitions else [
         # VoterChangeTest, InterruptedVoterChangeTest and DisasterTest cover the groups that this list leaves out.
-        Step("suite", ALWAYS, "trials", "c", 40, f"{SHORT_LIVED} ./parley consistency suite --quick --group quick,secure",
+        Step("suite", ALWAYS, "trials", "b", 40, f"{SHORT_LIVED} ./parley consistency suite --quick --group quick,secure",
              needs=("images", "jars")),
         Step("convict", ALWAYS, "trials", "a", 15, f"{SHORT_LIVED} ./parley consistency convict --variant stale-reads", needs=("jars",)),
         # These soaks limit a failover to five seconds. The first two rounds stall the whole disk and the log of ZooKeeper's leader.
@@ -91,7 +91,7 @@ def table(repetitions: bool) -> list[Step]:
              needs=("maven",)),
         Step("program", ON_DEMAND, "build", "maven", 15, "docker/program http/target/parley.jar 3s", needs=("jars",)),
 
-        # Most of the step packages is packing, and the suite takes two thirds of a core, so there is room for a third lane.
+        # These trials run beside the suite, which takes two thirds of a core.
         Step("packages", TRIAL, "trials", "a", 30, "nice -n 5 .ci/trials/packages/try", needs=("base-image", "program"),
              inputs=(*PROGRAM_FILES, "README.md", "http/cli/src/package/*", "http/cli/src/build/*", "http/client*/build",
                      ".ci/released-jar")),
@@ -99,19 +99,20 @@ def table(repetitions: bool) -> list[Step]:
              inputs=(*SIGN_IN, *packages("coordination.outgoing", "coordination.hook", "coordination.tls", "http.node.prometheus"))),
         Step("testcontainers", TRIAL, "trials", "a", 20, ".ci/trials/testcontainers/try", needs=("images", "jars"),
              inputs=("consistency-tests/pom.xml", "docs/guides/testcontainers.md", "http/client/*", *packages("consistency"))),
-        Step("compose", TRIAL, "trials", "b", 25, f"{SHORT_LIVED} .ci/trials/compose/try", needs=("images",),
+        Step("compose", TRIAL, "trials", "a", 25, f"{SHORT_LIVED} .ci/trials/compose/try", needs=("images",),
              inputs=(*IMAGE_FILES, "docker/compose*", *packages("http.node.ensemble"))),
-        Step("clients", TRIAL, "trials", "b", 20, f"{SHORT_LIVED} {PROGRAM} .ci/trials/clients/try", needs=("program",),
+        Step("clients", TRIAL, "trials", "a", 20, f"{SHORT_LIVED} {PROGRAM} .ci/trials/clients/try", needs=("program",),
              inputs=(*ETCD_API, "http/server/src/main/resources/openapi/*", *packages("http.api.openapi"))),
-        Step("apps", TRIAL, "trials", "b", 30, f"{SHORT_LIVED} {PROGRAM} .ci/trials/apps/try{' --all' if repetitions else ''}",
-             needs=("program",),
-             inputs=(*CANARIES, "docs/guides/spring-*.md", "http/spring-boot-starter/*", "http/client/*",
-                     *packages("http.api.spring", "http.cli.run", "http.cli.config"))),
-        Step("kubernetes", TRIAL, "trials", "b", 15, f"{PROGRAM} .ci/trials/kubernetes/try", needs=("program",),
+        Step("kubernetes", TRIAL, "trials", "a", 15, f"{PROGRAM} .ci/trials/kubernetes/try", needs=("program",),
              inputs=(*ETCD_API, *packages("store.memory", "coordination.tls"))),
 
         *suite_and_stalls,
 
+        # Linux gives all containers together the processor share of one session, so these twenty programs would starve the suite.
+        Step("apps", TRIAL, "alone", "a", 30, f"{SHORT_LIVED} {PROGRAM} .ci/trials/apps/try{' --all' if repetitions else ''}",
+             needs=("program",),
+             inputs=(*CANARIES, "docs/guides/spring-*.md", "http/spring-boot-starter/*", "http/client/*",
+                     *packages("http.api.spring", "http.cli.run", "http.cli.config"))),
         # These two limit the duration of a failover too. Pods have priority, so their start would starve the libraries' nodes.
         Step("kubelet", TRIAL, "alone", "a", 60, f"{PROGRAM} .ci/trials/kubelet/try{' --all' if repetitions else ''}",
              needs=("kubelet-tools", "images", "program"),
