@@ -25,7 +25,6 @@ import org.slf4j.LoggerFactory;
 final class CustomWorkloadRun<C> implements Workload {
     private static final Duration OPERATION_TIMEOUT = Duration.ofSeconds(30);
     private static final int OPERATIONS_PER_KEY = 120;
-    private static final int KEYS_READ_AT_THE_END = 20;
     private static final int FINAL_READER = -1;
 
     record Definition<C>(String name, boolean writes, Function<Random, Invocation<C>> generator) {}
@@ -77,8 +76,7 @@ final class CustomWorkloadRun<C> implements Workload {
         throwDefect();
         return definitions.stream()
                 .filter(definition -> !definition.writes())
-                .flatMap(read -> keys.used(KEYS_READ_AT_THE_END).stream()
-                        .map(key -> call(read, key, FINAL_READER, new Random(0))))
+                .flatMap(read -> keys.used().stream().map(key -> call(read, key, FINAL_READER, new Random(0))))
                 .toList();
     }
 

@@ -25,6 +25,9 @@ public final class Clients {
     private static final Duration RECOVERY = Duration.ofSeconds(30);
     private static final int READ_ATTEMPTS = 10;
 
+    /** A long run ends with thousands of reads, and a node that hangs would use up the timeout of each. */
+    private static final int FAILED_LAST_READS_MAX = 20;
+
     private final Workload workload;
     private final List<NodeClient> nodes;
     private final Recorder recorder;
@@ -130,14 +133,19 @@ public final class Clients {
 
     /**
      * Makes the last reads of the workload through every node. A read that fails is tried again, because no fault is active any more. When a node refuses one of
-     * them to the end, it is asked for each of the others once.
+     * them to the end, it is asked for each of the others once, until too many in a row have failed.
      */
     void lastReads() {
         for (NodeClient node : nodes) {
-            boolean answers = true;
+            int failedInARow = 0;
             for (Call call : workload.lastReads()) {
-                answers = Polling.attempt(
-                        answers ? READ_ATTEMPTS : 1, () -> perform(call, node).type() == Type.OK);
+                boolean answered = Polling.attempt(
+                        failedInARow == 0 ? READ_ATTEMPTS : 1,
+                        () -> perform(call, node).type() == Type.OK);
+                failedInARow = answered ? 0 : failedInARow + 1;
+                if (failedInARow == FAILED_LAST_READS_MAX) {
+                    break;
+                }
             }
         }
     }

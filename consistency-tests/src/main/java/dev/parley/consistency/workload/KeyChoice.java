@@ -23,11 +23,11 @@ public final class KeyChoice {
         return name(generation * inUse + random.nextInt(inUse));
     }
 
-    /** Returns the keys that may have been used, the newest first, at most {@code limit}. */
-    public List<String> used(int limit) {
+    /** Returns all keys that may have been used, the newest first. Only a final read can show that the last write of a key was lost. */
+    public List<String> used() {
         long generations = handedOut.get() == 0 ? 0 : (handedOut.get() - 1) / ((long) inUse * operationsPerKey) + 1;
         List<String> names = new ArrayList<>();
-        for (long i = generations * inUse - 1; i >= 0 && names.size() < limit; i--) {
+        for (long i = generations * inUse - 1; i >= 0; i--) {
             names.add(name(i));
         }
         return names;

@@ -19,8 +19,6 @@ import java.util.concurrent.atomic.AtomicLong;
 final class LedgerWorkload implements Workload {
     static final String GUARANTEE = "ledger entries have no gaps, never change, and have valid proofs";
 
-    private static final int LEDGERS_READ_AT_THE_END = 10;
-
     private final KeyChoice ledgers;
     private final AtomicLong elements = new AtomicLong();
 
@@ -119,7 +117,7 @@ final class LedgerWorkload implements Workload {
     @Override
     public List<Call> lastReads() {
         List<Call> calls = new ArrayList<>();
-        for (String ledger : ledgers.used(LEDGERS_READ_AT_THE_END)) {
+        for (String ledger : ledgers.used()) {
             calls.add(read(name(ledger)));
             calls.add(prove(name(ledger), Long.MAX_VALUE));
         }

@@ -18,7 +18,6 @@ final class ListAppendWorkload implements Workload {
     static final String GUARANTEE = "transactions over several lists are strictly serializable";
 
     private static final int STEPS_MAX = 4;
-    private static final int LAST_KEYS = 20;
 
     private final KeyChoice keys;
     private final AtomicLong elements = new AtomicLong();
@@ -104,7 +103,7 @@ final class ListAppendWorkload implements Workload {
 
     @Override
     public List<Call> lastReads() {
-        return keys.used(LAST_KEYS).stream()
+        return keys.used().stream()
                 .map(key -> transaction(List.of(Json.array(Json.of("r"), Json.of(key), Json.NULL))))
                 .toList();
     }

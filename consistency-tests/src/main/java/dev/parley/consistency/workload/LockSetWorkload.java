@@ -18,8 +18,6 @@ import java.util.concurrent.atomic.AtomicLong;
 final class LockSetWorkload implements Workload {
     static final String GUARANTEE = "no element is lost in a set that clients change under a lock";
 
-    private static final int SETS_READ_AT_THE_END = 10;
-
     private final KeyChoice sets;
     private final AtomicLong elements = new AtomicLong();
 
@@ -63,9 +61,7 @@ final class LockSetWorkload implements Workload {
 
     @Override
     public List<Call> lastReads() {
-        return sets.used(SETS_READ_AT_THE_END).stream()
-                .map(LockSetWorkload::read)
-                .toList();
+        return sets.used().stream().map(LockSetWorkload::read).toList();
     }
 
     @Override

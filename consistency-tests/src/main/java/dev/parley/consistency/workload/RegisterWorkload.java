@@ -11,7 +11,6 @@ final class RegisterWorkload implements Workload {
     static final String GUARANTEE = "reads, writes and compare-and-sets of single keys are linearizable";
 
     private static final int VALUES = 5;
-    private static final int LAST_KEYS = 20;
 
     private final KeyChoice keys;
 
@@ -50,7 +49,7 @@ final class RegisterWorkload implements Workload {
 
     @Override
     public List<Call> lastReads() {
-        return keys.used(LAST_KEYS).stream().map(RegisterWorkload::read).toList();
+        return keys.used().stream().map(RegisterWorkload::read).toList();
     }
 
     @Override

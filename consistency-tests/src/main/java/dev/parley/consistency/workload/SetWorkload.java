@@ -14,8 +14,6 @@ import java.util.concurrent.atomic.AtomicLong;
 final class SetWorkload implements Workload {
     static final String GUARANTEE = "no acknowledged element of a set is lost, and no list is stale";
 
-    private static final int SETS_READ_AT_THE_END = 10;
-
     private final KeyChoice sets;
     private final AtomicLong elements = new AtomicLong();
 
@@ -48,7 +46,7 @@ final class SetWorkload implements Workload {
 
     @Override
     public List<Call> lastReads() {
-        return sets.used(SETS_READ_AT_THE_END).stream().map(SetWorkload::read).toList();
+        return sets.used().stream().map(SetWorkload::read).toList();
     }
 
     @Override

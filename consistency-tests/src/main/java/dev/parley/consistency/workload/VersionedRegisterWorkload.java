@@ -15,8 +15,6 @@ final class VersionedRegisterWorkload implements Workload {
     static final String GUARANTEE =
             "single keys are linearizable, including the version and revision of every response";
 
-    private static final int LAST_KEYS = 20;
-
     private final KeyChoice keys;
     private final AtomicLong values = new AtomicLong();
 
@@ -59,9 +57,7 @@ final class VersionedRegisterWorkload implements Workload {
 
     @Override
     public List<Call> lastReads() {
-        return keys.used(LAST_KEYS).stream()
-                .map(VersionedRegisterWorkload::read)
-                .toList();
+        return keys.used().stream().map(VersionedRegisterWorkload::read).toList();
     }
 
     @Override
