@@ -27,7 +27,8 @@ final class RunnerOptions {
     private static final int NON_VOTERS_MAX = 20;
 
     @Option(
-            names = "--endpoints",
+            names = {"--endpoints", "--endpoint"},
+            converter = EndpointText.class,
             split = ",",
             paramLabel = "URL",
             description = "Test the running cluster at these URLs, without injecting faults.")

@@ -29,6 +29,12 @@ public final class HtmlReport {
     private static final int ITEMS_SHOWN = 12;
     private static final int VALUE_SHOWN_MAX = 300;
 
+    /** These names in verdict.json would mislead a reader who does not know the checkers. */
+    private static final Map<String, String> FACT_LABELS = Map.of(
+            "stable", "elements in the last reads",
+            "never_read", "elements that no read showed, including failed additions",
+            "unanswered", "unanswered writes (only the open ones count as info)");
+
     /**
      * The content of the page.
      *
@@ -210,7 +216,10 @@ public final class HtmlReport {
     private String facts() {
         StringBuilder table = new StringBuilder("<table class=\"facts\">");
         page.facts().forEach((name, value) -> table.append(fact(name, value)));
-        page.verdict().facts().forEach((name, value) -> table.append(fact(name.replace('_', ' '), describe(value))));
+        page.verdict()
+                .facts()
+                .forEach((name, value) ->
+                        table.append(fact(FACT_LABELS.getOrDefault(name, name.replace('_', ' ')), describe(value))));
         return table.append("</table>").toString();
     }
 

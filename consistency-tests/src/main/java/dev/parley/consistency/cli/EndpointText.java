@@ -1,0 +1,28 @@
+package dev.parley.consistency.cli;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** Reads the address of a node as the other commands do, for which {@code host:port} means plain HTTP. */
+final class EndpointText implements ITypeConverter<URI> {
+    @Override
+    public URI convert(String text) {
+        String address = text.strip();
+        try {
+            var url = new URI(address.contains("://") ? address : "http://" + address);
+            if (url.getHost() == null || !String.valueOf(url.getScheme()).matches("(?i)https?")) {
+                throw refusal(text);
+            }
+            return url;
+        } catch (URISyntaxException malformed) {
+            throw refusal(text);
+        }
+    }
+
+    private static TypeConversionException refusal(String text) {
+        return new TypeConversionException(
+                "'" + text + "' is not an address such as 127.0.0.1:7070 or https://n1:7070");
+    }
+}
