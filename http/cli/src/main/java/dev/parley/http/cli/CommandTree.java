@@ -291,11 +291,10 @@ public final class CommandTree {
         if (command.subcommands().isEmpty()) {
             return "unexpected argument " + given;
         }
-        if (command.parent() == null && given.matches("singletons?|cron|jobs?")) {
-            return "unknown command " + given + "; singletons and cron jobs are processes, see: parley process --help";
-        }
-        if (given.equals("whoami")) {
-            return "unknown command whoami; to see your user name, run: parley access show";
+        Optional<String> advice =
+                command.parent() == null || given.equals("whoami") ? adviceFor(given) : Optional.empty();
+        if (advice.isPresent()) {
+            return "unknown command " + given + "; " + advice.get();
         }
         List<String> names = command.subcommands().entrySet().stream()
                 .filter(entry ->
@@ -309,6 +308,22 @@ public final class CommandTree {
         return "unknown command " + given
                 + below.map(group -> "; did you mean " + group + " " + given + "?")
                         .orElseGet(() -> Nearest.hint(given, names));
+    }
+
+    /** New users try the names of features as commands. */
+    private static Optional<String> adviceFor(String word) {
+        return switch (word) {
+            case "singleton", "singletons", "cron", "job", "jobs" ->
+                Optional.of("singletons and cron jobs are processes, see: parley process --help");
+            case "whoami" -> Optional.of("to see your user name, run: parley access show");
+            case "set_cluster_wide", "set-cluster-wide" ->
+                Optional.of("to change a setting on all nodes, run: parley config set");
+            case "chat" ->
+                Optional.of("every node serves the chat in the browser at /chat, and by HTTP below /v1/chat/rooms");
+            case "consistency", "soak" ->
+                Optional.of("the suite is a separate program; in a checkout, run: ./parley " + word + " --help");
+            default -> Optional.empty();
+        };
     }
 
     private int failed(Exception failure, boolean isJson) {
