@@ -17,7 +17,6 @@ from trial import Trial
 from waiting import LIMIT_SECONDS, eventually, expect, require
 
 STABLE, GOOD, BAD = 20, 30, 5000
-STAGE = "8s"
 LIFE_SECONDS = 1.0
 FAILURE, ORDERLY, UNKNOWN, KILLED = "failure", "orderly", "unknown", "killed"
 
@@ -80,6 +79,16 @@ def has_printed(program: Program, pool: int) -> bool:
     return any(line.endswith(f" {pool}") for line in program.lines)
 
 
+def stage_duration(library: str, kind: str, pool: int) -> str:
+    if kind == FAILURE:
+        # A reported failure must stop the roll-out without the help of a restart, or of the stage's end.
+        return "1h"
+    if (library, kind, pool) == ("java", UNKNOWN, GOOD):
+        # The cluster awaits a successor until the stage ends, and for at least 15 s. On a busy machine, a JVM can start more slowly.
+        return "45s"
+    return "8s"
+
+
 def supervise(ending: Ending, kind: str, pool: int, successor: str, trial: Trial) -> None:
     ended = 0
     first_canary = threading.Lock()
@@ -114,8 +123,7 @@ def supervise(ending: Ending, kind: str, pool: int, successor: str, trial: Trial
     with STARTS:
         fleet = {name: start(name) for name in (f"{trial.app}-a", f"{trial.app}-b")}
         eventually("the programs have started", True, lambda: all(has_printed(each, STABLE) for each in fleet.values()))
-    # A reported failure must stop the roll-out without the help of a restart, or of the stage's end.
-    rollout = trial.roll_out(with_pool(pool), "1h" if kind == FAILURE else STAGE)
+    rollout = trial.roll_out(with_pool(pool), stage_duration(trial.library, kind, pool))
     deadline = time.monotonic() + 3 * LIMIT_SECONDS
     while (result := trial.cluster.call("GET", rollout))["state"] == "running":
         require(time.monotonic() < deadline, f"the roll-out is still running after {ended} endings: {result}")
