@@ -114,10 +114,10 @@ public final class NodeClient implements AutoCloseable {
     /**
      * Saves the body of a successful answer to a file. The returned answer then has no body.
      *
-     * @param time for the whole answer; when it is over, or the answer breaks off, the reply is lost and the file incomplete
+     * @param idleTimeout how long the node may be silent; after that, or if the answer breaks off, the reply is lost and the file incomplete
      */
-    public Reply save(String path, Path file, Duration time) {
-        HttpRequest request = request(path).timeout(time).build();
+    public Reply save(String path, Path file, Duration idleTimeout) {
+        HttpRequest request = request(path).timeout(idleTimeout).build();
         BodyHandler<InputStream> streamed = BodyHandlers.ofInputStream();
         BodyHandler<Body> handler = head -> head.statusCode() == 200
                 ? BodySubscribers.mapping(streamed.apply(head), Body.Streamed::new)
@@ -125,7 +125,7 @@ public final class NodeClient implements AutoCloseable {
         return exchange(request, handler, body -> switch (body) {
             case Body.Whole(byte[] bytes) -> bytes;
             case Body.Streamed(InputStream stream) -> {
-                Download.copy(stream, file, time);
+                Download.copy(stream, file, idleTimeout);
                 yield new byte[0];
             }
         });

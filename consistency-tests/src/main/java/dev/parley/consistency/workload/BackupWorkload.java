@@ -41,7 +41,7 @@ public final class BackupWorkload implements Workload {
     /** Operations until a backup that failed is tried again. */
     private static final long AGAIN_AFTER = 25;
 
-    private static final Duration SAVED_WITHIN = Duration.ofSeconds(15);
+    private static final Duration DOWNLOAD_IDLE_TIMEOUT = Duration.ofSeconds(15);
     private static final int COMPARED_TRIES = 3;
 
     private final String prefix;
@@ -111,7 +111,7 @@ public final class BackupWorkload implements Workload {
         Path file = archives.file(number);
         boolean saved = false;
         try {
-            Reply reply = node.save("/v1/backup", file, SAVED_WITHIN);
+            Reply reply = node.save("/v1/backup", file, DOWNLOAD_IDLE_TIMEOUT);
             if (reply.status() != 200) {
                 return Completion.readFailed(reply);
             }
