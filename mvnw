@@ -32,21 +32,9 @@
 set -euf
 [ "${MVNW_VERBOSE-}" != debug ] || set -x
 
-# Parley's one addition to the generated script: without a JAVA_HOME, Maven runs on the newest JDK of 21 or later below
-# /usr/lib/jvm, because the formatter parses with the JDK that Maven runs on. With none, the java of the PATH it is.
-newest_jdk() {
-  set +f
-  for home in /usr/lib/jvm/*; do
-    [ -x "$home/bin/javac" ] && [ -f "$home/release" ] || continue
-    feature="$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$home/release")"
-    [ "${feature:-0}" -lt 21 ] || printf '%s %s\n' "$feature" "$home"
-  done | sort -rn | sed -n '1s/^[0-9]* //p'
-  set -f
-}
-if [ -z "${JAVA_HOME-}" ]; then
-  JAVA_HOME="$(newest_jdk)"
-  if [ -n "$JAVA_HOME" ]; then export JAVA_HOME; else unset JAVA_HOME; fi
-fi
+# Parley's one addition to the generated script: the launcher finds a JDK that can build Parley, or says which JDK is missing.
+JAVA_HOME="$("$(dirname "$0")/parley" --print-build-jdk)"
+export JAVA_HOME
 
 # OS specific support.
 native_path() { printf %s\\n "$1"; }

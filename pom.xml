@@ -71,13 +71,13 @@
     <zookeeper.version>3.10.0</zookeeper.version>
 
     <!--
-      Tests that need more than a JDK, or that take long, run in the profile "extended". Those that repeat what other tests check also need
-      the profile "exhaustive".
+      The profile "extended" runs the tests that need more than a JDK (the tag "extended") or that take long (the tag "slow"). Those that
+      repeat what other tests check also need the profile "exhaustive".
     -->
     <test.exhaustive>false</test.exhaustive>
     <test.excluded.repetitions>exhaustive</test.excluded.repetitions>
     <test.tags/>
-    <test.excluded.tags>extended</test.excluded.tags>
+    <test.excluded.tags>extended,slow</test.excluded.tags>
     <!-- Many tests wait for nodes that they started, so this is more than the two cores of CI. -->
     <test.processes>4</test.processes>
     <!--
@@ -454,7 +454,6 @@
                 classfile, path: complaints about the class files and manifests of libraries, which we cannot mend.
               -->
               <arg>-Xlint:all,-processing,-classfile,-path</arg>
-              <arg>-Werror</arg>
             </compilerArgs>
           </configuration>
         </plugin>
@@ -478,7 +477,10 @@
             </properties>
             <systemPropertyVariables>
               <test.classes>${project.build.testOutputDirectory}</test.classes>
+              <test.tags.not.run>${test.excluded.tags}</test.tags.not.run>
               <test.exhaustive>${test.exhaustive}</test.exhaustive>
+              <!-- Without this, each response of a mock on JDK 21 waits 40 ms for TCP's delayed acknowledgement. -->
+              <sun.net.httpserver.nodelay>true</sun.net.httpserver.nodelay>
             </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
             <!-- What a test prints goes to target/surefire-reports; the console shows results. -->
@@ -624,6 +626,16 @@
         <build.java>${java.home}/bin/java</build.java>
       </properties>
     </profile>
+    <!-- CI compiles with these JDKs. A newer compiler has new warnings, which must not keep a user from building Parley. -->
+    <profile>
+      <id>tested-compilers</id>
+      <activation>
+        <jdk>(,26)</jdk>
+      </activation>
+      <properties>
+        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+      </properties>
+    </profile>
     <!-- Runs the tests that ./mvnw verify leaves out, and only those: ./mvnw verify -Pextended -->
     <profile>
       <id>extended</id>
@@ -631,7 +643,7 @@
         <!-- A cluster and its clients use processor time for as long as they run, so more tests at once take longer in all. -->
         <test.processes>2</test.processes>
         <skip.prerequisites>false</skip.prerequisites>
-        <test.tags>extended</test.tags>
+        <test.tags>extended,slow</test.tags>
         <test.excluded.tags>${test.excluded.repetitions}</test.excluded.tags>
       </properties>
       <build>

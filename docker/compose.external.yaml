@@ -1,21 +1,34 @@
-# Three ZooKeeper servers and three nodes that use them. Build the images first: docker/build
-#   docker compose -f docker/compose.external.yaml up -d        (docker-compose with Debian's package)
+# Three ZooKeeper servers and three nodes that use them.
+#   docker compose -f docker/compose.external.yaml up --build --wait
 #   curl -X PUT 127.0.0.1:7071/v1/kv/greeting -d hello
 #   curl        127.0.0.1:7072/v1/kv/greeting
 # Access control is off, so the ports are published to this machine only. Set PARLEY_CLUSTER_SECRET to your own
 # secret of at least 16 characters before anyone else can reach the network.
 
+# Only one service builds each image, because Compose would run a build for every service.
+x-build: &build
+  context: ..
+  dockerfile: docker/Dockerfile
+  args: # These repeat the defaults of the Dockerfile, because docker-compose 1.29 passes an unset variable as empty.
+    TEMURIN_IMAGE: ${TEMURIN_IMAGE:-eclipse-temurin:25-jdk-noble}
+    DEBIAN_IMAGE: ${DEBIAN_IMAGE:-debian:bookworm-slim}
+    TRAINING_LOAD: ${TRAINING_LOAD:-30s}
+
 x-zookeeper: &zookeeper
   image: parley-zookeeper:${PARLEY_TAG:-latest}
+  pull_policy: never
   restart: unless-stopped
   init: true
   networks: [parley]
 
 x-node: &node
   image: parley:${PARLEY_TAG:-latest}
+  pull_policy: never
   restart: unless-stopped
   init: true
   stop_grace_period: 15s
+  healthcheck:
+    test: [CMD, parley-healthcheck, --await-quorum]
   networks: [parley]
   depends_on:
     zk1: {condition: service_healthy}
@@ -41,6 +54,9 @@ x-environment: &environment
 services:
   zk1:
     <<: *zookeeper
+    build:
+      <<: *build
+      target: zookeeper
     hostname: zk1
     environment:
       <<: *zookeeper-environment
@@ -65,6 +81,9 @@ services:
 
   n1:
     <<: *node
+    build:
+      <<: *build
+      target: node
     hostname: n1
     environment:
       <<: *environment

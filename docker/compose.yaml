@@ -1,16 +1,19 @@
-# Three nodes, each with a member of the embedded ZooKeeper ensemble. Build the image first: docker/build
-#   docker compose -f docker/compose.yaml up -d        (docker-compose with Debian's package)
+# Three nodes, each with a member of the embedded ZooKeeper ensemble.
+#   docker compose -f docker/compose.yaml up --build --wait
 #   curl -X PUT 127.0.0.1:7071/v1/kv/greeting -d hello
 #   curl        127.0.0.1:7072/v1/kv/greeting
-# Two more nodes join, and become voters, with: docker compose -f docker/compose.yaml --profile five up -d
+# Two more nodes join, and become voters, with: docker compose -f docker/compose.yaml --profile five up --wait
 # Access control is off, so the ports are published to this machine only. Set PARLEY_CLUSTER_SECRET to your own
 # secret of at least 16 characters before anyone else can reach the network.
 
 x-node: &node
   image: parley:${PARLEY_TAG:-latest}
+  pull_policy: never
   restart: unless-stopped
   init: true
   stop_grace_period: 15s
+  healthcheck:
+    test: [CMD, parley-healthcheck, --await-quorum]
   networks: [parley]
 
 x-environment: &environment
@@ -39,6 +42,15 @@ x-joiner: &joiner
 services:
   n1:
     <<: *node
+    # Only one service builds the image that all of them use, because Compose would run a build for each.
+    build:
+      context: ..
+      dockerfile: docker/Dockerfile
+      target: node
+      args: # These repeat the defaults of the Dockerfile, because docker-compose 1.29 passes an unset variable as empty.
+        TEMURIN_IMAGE: ${TEMURIN_IMAGE:-eclipse-temurin:25-jdk-noble}
+        DEBIAN_IMAGE: ${DEBIAN_IMAGE:-debian:bookworm-slim}
+        TRAINING_LOAD: ${TRAINING_LOAD:-30s}
     hostname: n1
     environment:
       <<: *founder

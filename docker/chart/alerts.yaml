@@ -58,7 +58,7 @@ spec:
         - alert: ParleyJobFailing
           expr: max by (namespace, job) (parley_jobs_failing) > 0
           for: 5m
-          annotations: {summary: "The last run of a cron job failed. Run parley doctor."}
+          annotations: {summary: "A scheduled job has failed, hangs, or has missed a run. Run parley doctor."}
         - alert: ParleyLimitNear
           expr: max by (namespace, job, limit) (parley_limit_used / parley_limit_max) >= 0.8
           for: 5m

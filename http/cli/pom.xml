@@ -13,6 +13,11 @@
   <name>Parley cli</name>
   <description>The command line, and the runnable JAR that contains the whole program</description>
 
+  <properties>
+    <!-- This module's slow tests mostly wait and start no cluster, so the profile "extended" need not run fewer of them at once. -->
+    <test.processes>4</test.processes>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.parley</groupId>
@@ -303,7 +308,7 @@
     <profile>
       <id>dist</id>
       <dependencies>
-        <!-- The archive contains the test library, which Maven would otherwise build after this module. -->
+        <!-- The archive contains the suite and the test library, which Maven would otherwise build after this module. -->
         <dependency>
           <groupId>dev.parley</groupId>
           <artifactId>parley-consistency</artifactId>
@@ -320,7 +325,7 @@
       </dependencies>
       <build>
         <plugins>
-          <!-- Lists the libraries in parley.jar. The script below adds the Java runtime of the packages. -->
+          <!-- Lists the libraries in parley.jar. The script below adds those of the suite, and the Java runtime of the packages. -->
           <plugin>
             <groupId>org.cyclonedx</groupId>
             <artifactId>cyclonedx-maven-plugin</artifactId>
