@@ -44,6 +44,12 @@
   # A duration, PARLEY_CLUSTER_REPLACE_AFTER
   #replace-after: 10m
 
+  # Holds the cluster at this format level, so that you can revert an upgrade. Set it to the level of the former
+  # version, and remove it to make the upgrade final. It cannot lower a level that is in use. By default, the
+  # level rises when the last node is upgraded.
+  # A number, PARLEY_CLUSTER_FORMAT_LEVEL_MAX
+  #format-level-max:
+
 #data:
   # The directory for all of the node's data. Only one process can use it at a time.
   # A path, PARLEY_DATA_DIRECTORY

@@ -13,6 +13,11 @@
   <name>Parley server</name>
   <description>The HTTP server with the APIs of Parley, etcd and Spring Cloud Config, and the web console</description>
 
+  <properties>
+    <!-- This module's slow tests mostly wait and start no cluster, so the profile "extended" need not run fewer of them at once. -->
+    <test.processes>4</test.processes>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.parley</groupId>

@@ -445,7 +445,7 @@ schemas:
     id: The id of the roll-out
     state: running, paused, finished, stopped (automatically) or aborted (by an operator)
     reason: Why the roll-out is in this state
-    cause: "Why the roll-out is paused: operator, freeze, protection, no-readers, vanished, departures, untried, health-query or census"
+    cause: "Why the roll-out is paused: operator, freeze, protection, no-readers, vanished, departures, restart, untried, health-query or census"
     stage: The number of the current stage
     stage_left: The time until the current stage ends
     stages: The stages, 1 to 20; each adds clients to those of the earlier ones
@@ -737,9 +737,9 @@ schemas:
     started_at: When the process started, or null
   Run:
     at: The time for which the run was scheduled
-    state: started, done, failed or skipped
+    state: started, done, failed, skipped or missed
     node: The node that claimed the run
-    attempt: The number of the attempt, starting at 1
+    attempt: The number of the attempt, starting at 1, or 0 if the run was missed
     missed: The number of scheduled runs that were missed before this one
     result: How the run ended, or null
     manual: True if a user asked for the run
@@ -749,7 +749,7 @@ schemas:
     reason: Why the cluster could not end the worker's lease
   LastRun:
     at: The time for which the run was scheduled, or at which a manual run began
-    succeeded: False if the run failed or was skipped
+    succeeded: False if the run failed, or was skipped or missed
     result: How the run ended
     consecutive_failures: How many runs in a row have not succeeded
   ProcessBatch:
@@ -761,6 +761,15 @@ schemas:
     problem: Why the item was refused
   BatchResults:
     results: One result for each item
+  LibraryJob:
+    name: The name of the job
+    health: ok, failed, hanging, overdue or future
+    instance: The client that claimed the last run
+    last_due_at: When that run was due
+    next_due_at: When the next run is due, if the library has recorded it
+    warning: Why the job needs attention
+  LibraryJobPage:
+    items: The jobs. Keys with other content count toward the limit, so even an empty page can be followed by another
   ProcessPage:
     items: The processes
   Migration:
@@ -869,6 +878,7 @@ schemas:
     voters: The voters of the embedded ensemble
     log_full: True while the log is full and client writes are refused
     peers_overridden: True if the stored voters take precedence over the configured peers
+    format_level_max: The setting `cluster.format-level-max`, if the node has it
     uptime_seconds: How long the process has been running
     trim_held_by: The lagging nodes that prevent the log from being trimmed, furthest behind first
     rebuild: The progress of copying tables from another node
@@ -908,7 +918,7 @@ schemas:
     labels: The node's labels, by name
     since: When the node's current run joined the cluster
     store: The id of the node's copy of the data
-    format_level: The newest format level that the node can read
+    format_level: The newest format level that the node can read, or the level at which the node holds the cluster
     durable_index: The log index up to which the node has reported its tables to be on disk
     disk_io: How fast the node's disk responds, if the node has reported that within five seconds
   DiskSpace:
@@ -926,6 +936,13 @@ schemas:
     log_bytes: The size of the untrimmed log at each interval, in bytes
     heap_bytes: The used heap at each interval, in bytes
     limits: How much of each counted limit is in use now
+    turns: The long requests of the last 30 to 60 seconds, if there were any
+  TurnUsage:
+    waited_millis: How long the requests waited for turns in total, in milliseconds
+    refused: The number of requests that were refused because too many were waiting
+    worked_millis: How long the requests held turns in total, in milliseconds
+    heaviest: The user or the address that held turns for the longest time
+    heaviest_millis: How long that caller held turns, in milliseconds
   LimitUsage:
     limit: The name of the limit
     scope: Whether the limit applies to the cluster or to each node

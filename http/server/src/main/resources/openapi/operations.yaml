@@ -36,7 +36,7 @@ keys:
   GET /v1/export:
     {id: exportKeys, does: Export a range in the format of a bulk load, ask: "/v1/export?prefix=gr", query: [range, base64, revision, read], 200: {application/x-ndjson: text}}
   GET /v1/watch:
-    {id: watchKeys, does: Watch a range, ask: "/v1/watch?prefix=gr&from=1", query: [key, range, from, initial, prev, keys_only, filter, base64, wait, read], 200: KeyChanges}
+    {id: watchKeys, does: Watch a range, ask: "/v1/watch?prefix=gr&from=1", query: [key, range, from, initial, prev, keys_only, filter, base64, wait, read], answer headers: [Parley-Log], 200: KeyChanges}
   GET /v1/watch/ws:
     {id: openWatches, does: Watch many ranges over a WebSocket, needs: "Each watch needs `read key` on its range, or `read ledger` on its ledger.", 101: none}
   GET /v1/watches:
@@ -116,7 +116,7 @@ configuration:
   GET /v1/config-apps:
     {id: listApplications, does: List the applications and their profiles, query: [read], 200: ApplicationList}
   GET /v1/config-apps/<application>:
-    {id: getApplicationConfig, does: Read the merged layers of an application, needs: "Each layer with entries needs `read config`, and decrypting its secrets needs `read secret`.", ask: "/v1/config-apps/orders?profiles=prod", query: [profiles, as, secrets, client, revision, read], headers: [Parley-Client, Parley-Session, Parley-Verdict, Parley-Running, Parley-Reason, Parley-Ending, Parley-Parent, Parley-Overrides, Parley-Uses, Parley-Snapshot, If-None-Match, Prefer], answer headers: [ETag, Parley-Stable, Parley-Missing, Parley-Rollouts, Preference-Applied], 200: {application/json: ConfigValues, application/yaml: text, text/plain: text}, 304: none}
+    {id: getApplicationConfig, does: Read the merged layers of an application, needs: "Each layer with entries needs `read config`, and decrypting its secrets needs `read secret`.", ask: "/v1/config-apps/orders?profiles=prod", query: [profiles, as, secrets, client, revision, read], headers: [Parley-Client, Parley-Session, Parley-Verdict, Parley-Running, Parley-Reason, Parley-Ending, Parley-Parent, Parley-Restart, Parley-Overrides, Parley-Uses, Parley-Snapshot, If-None-Match, Prefer], answer headers: [ETag, Parley-Stable, Parley-Missing, Parley-Rollouts, Preference-Applied], 200: {application/json: ConfigValues, application/yaml: text, text/plain: text}, 304: none}
   GET /spring/<file>:
     {id: getSpringFile, does: "Read an application's merged layers as one YAML, properties or JSON file", needs: "Each layer with entries needs `read config`, and decrypting its secrets needs `read secret`.", ask: /spring/orders-prod.yml, headers: [Parley-Client, X-Config-Token, If-None-Match, Prefer], answer headers: [ETag, Preference-Applied, Parley-Consistency, Age], 200: {application/json: ConfigValues, text/plain: text}, 304: none}
   GET /spring/<application>/<profiles>:
@@ -142,7 +142,7 @@ configuration:
   GET /v1/config-diff:
     {id: compareConfig, does: Compare two revisions, ask: "/v1/config-diff?prefix=db/&from=0", query: [prefix, from, to, readable, read], answer headers: [Parley-Filtered], 200: ConfigDifferences}
   GET /v1/config-watch:
-    {id: watchConfig, does: Watch the configuration, ask: "/v1/config-watch?prefix=db/&from=1", query: [path, prefix, from, initial, prev, keys_only, filter, base64, wait, readable, client, read], headers: [Parley-Client], answer headers: [Parley-Filtered], 200: ConfigChanges}
+    {id: watchConfig, does: Watch the configuration, ask: "/v1/config-watch?prefix=db/&from=1", query: [path, prefix, from, initial, prev, keys_only, filter, base64, wait, readable, client, read], headers: [Parley-Client], answer headers: [Parley-Filtered, Parley-Log], 200: ConfigChanges}
   PUT /v1/config-schemas/<prefix>:
     {id: putConfigSchema, does: Attach a JSON Schema, needs: "The user needs `manage config` on the prefix, or `write schema` and `read config`.", ask: /v1/config-schemas/db/port, query: [force, timeout, emergency], body: json, example: {type: integer}, 200: AtRevision, 201: AtRevision}
   GET /v1/config-schemas/<prefix>:
@@ -219,6 +219,8 @@ processes:
     {id: putProcesses, does: Register many processes, needs: "Each item needs `write process` on its name.", query: [timeout], body: ProcessBatch, example: {items: [{name: beat, kind: heartbeat, arguments: {key: beat}}]}, 200: BatchResults}
   GET /v1/processes:
     {id: listProcesses, does: List the processes, query: [tag, node, state, page, read], 200: ProcessPage}
+  GET /v1/jobs:
+    {id: listLibraryJobs, does: List the jobs that client libraries schedule, needs: "The list shows a job to those who have `read key` on `once-per/<name>`.", query: [page, read], 200: LibraryJobPage}
   GET /v1/processes/<name>:
     {id: getProcess, does: Show a process, ask: /v1/processes/beat, query: [read], 200: Process}
   GET /v1/singletons/<name>:
@@ -250,7 +252,7 @@ ledgers:
   GET /v1/ledgers/<context>/root:
     {id: getLedgerRoot, does: Show the root hash of a ledger, ask: /v1/ledgers/orders/root, query: [read], 200: LedgerRoot}
   GET /v1/ledgers/<context>/watch:
-    {id: watchLedger, does: Watch a ledger, ask: "/v1/ledgers/orders/watch?from=1", query: [key, from, base64, wait, read], 200: LedgerChanges}
+    {id: watchLedger, does: Watch a ledger, ask: "/v1/ledgers/orders/watch?from=1", query: [key, from, base64, wait, read], answer headers: [Parley-Log], 200: LedgerChanges}
   GET /v1/ledgers:
     {id: listLedgers, does: List the ledgers, query: [page, read], 200: LedgerPage}
   GET /v1/ledgers/<context>/snapshot:

@@ -107,6 +107,7 @@ headers:
   Parley-Reason: Why the instance rejects the version or is still trying it, percent-encoded
   Parley-Ending: The word orderly, if a leaving instance knows that it is not failing
   Parley-Parent: In a forked worker, the session of its parent, or another name that all workers of that parent share
+  Parley-Restart: The names whose values an otherwise healthy program would use only after a restart, separated by commas and percent-encoded
   Parley-Overrides: The variables for which the program's own environment wins, separated by commas
   Parley-Uses: The dotted name below which the program reads its values, percent-encoded
   Parley-Snapshot: With revision, the ETag of the poll whose values are read again in another form
@@ -129,6 +130,7 @@ answer headers:
   Parley-Root: [text, The root hash of the ledger's Merkle tree]
   Parley-Version: [integer, The number of puts since the object was created]
   (Parley-Filtered): [boolean, "With readable, true if the user may not read the whole range"]
+  (Parley-Log): [text, "The identity of the cluster's log; if it changes, the position of a watch is void"]
   (Parley-Missing): [text, "What has no entries, separated by commas: application, and profile:<name> for each such profile"]
   (Parley-Stable): [boolean, "With Parley-Verdict, true if the values contain nothing of an unfinished roll-out and may be cached"]
   (Parley-Rollouts): [text, "With Parley-Session, the ids of the roll-outs whose values the response contains, or none"]
@@ -300,6 +302,8 @@ schemas:
   ProcessBatch: {items: [NamedSpecification], (on_failure): text}
   BatchResult: {name: text, status: integer, (problem): Problem}
   BatchResults: {results: [BatchResult]}
+  LibraryJob: {name: text, health: text, instance: text, last_due_at: time, (next_due_at): time, (warning): text}
+  LibraryJobPage: {revision: integer, more: boolean, next: text or null, items: [LibraryJob], (filtered): boolean}
   ProcessPage: {revision: integer, more: boolean, next: text or null, items: [Process], (filtered): boolean}
   Migration: {(node): text}
 
@@ -334,7 +338,7 @@ schemas:
   ChatPresence: {room: text, users: [ChatUser]}
 
   ZooKeeper: {state: text, mode: text, (leader): text, (entry_bytes_max): integer}
-  Status: {node: text, cluster: text, version: text, role: text, ready: boolean, applied_index: integer, revision: integer, log_bytes: integer, (log_full): boolean, zookeeper: ZooKeeper, (voters): VoterCount, (peers_overridden): boolean, uptime_seconds: integer, trim_held_by: [text], (rebuild): json, (history_conflicts): [HistoryConflict], (set_aside): [text], (disk): DiskShortage, (disk_io): DiskIo, (waiting_for): text, (problem): text}
+  Status: {node: text, cluster: text, version: text, role: text, ready: boolean, applied_index: integer, revision: integer, log_bytes: integer, (log_full): boolean, zookeeper: ZooKeeper, (voters): VoterCount, (peers_overridden): boolean, (format_level_max): integer, uptime_seconds: integer, trim_held_by: [text], (rebuild): json, (history_conflicts): [HistoryConflict], (set_aside): [text], (disk): DiskShortage, (disk_io): DiskIo, (waiting_for): text, (problem): text}
   HistoryConflict: {common_revision: integer, local: HistorySide, remote: HistorySide}
   HistorySide: {node: text, url: text, directory: text, revision: integer, active: boolean}
   DiskIo: {state: text, stalled_files: [text], oldest_call_micros: integer, fsync_mean_micros: integer, fsync_max_micros: integer}
@@ -342,7 +346,8 @@ schemas:
   Member: {id: text, (incarnation): text, url: text, (version): text, state: text, (voter): boolean, (applied_revision): integer, labels: {"*": text}, (since): time, store: text, format_level: integer, durable_index: integer, (disk_io): DiskIo}
   DiskSpace: {free_bytes: integer, total_bytes: integer}
   LimitUsage: {limit: text, scope: text, used: integer, max: integer, remedy: text}
-  Load: {node: text, table_bytes: integer, (disk): DiskSpace, until: time, interval_seconds: integer, requests: [integer], latency_micros: [integer], revisions: [integer], log_bytes: [integer], heap_bytes: [integer], (limits): [LimitUsage]}
+  Load: {node: text, table_bytes: integer, (disk): DiskSpace, until: time, interval_seconds: integer, requests: [integer], latency_micros: [integer], revisions: [integer], log_bytes: [integer], heap_bytes: [integer], (limits): [LimitUsage], (turns): TurnUsage}
+  TurnUsage: {waited_millis: integer, refused: integer, worked_millis: integer, heaviest: text, heaviest_millis: integer}
   Event: {id: text, scope: text, category: text, name: text, node: text, at: time, stamp: integer, (revision): integer, correlation_id: text, data: json, text: text}
   Hook: {id: text, event: text, url: text, priority: integer, revision: integer, (prefix): text, (profiles): [text], (format): text, (console_url): text, (url_hidden): boolean, (warning): text, (user): text, (silent): text, (last_result): HookResult}
   HookTest: {delivered: boolean, node: text, (status): integer, (error): text, (body): text}

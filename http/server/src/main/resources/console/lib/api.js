@@ -105,33 +105,67 @@ export const streams = new Set();
 /**
  * Follows a stream of events until the signal, and goes on where it was after each break. The header with the token could not be sent by
  * an EventSource.
+ *
+ * A hidden tab closes its streams and resumes them when it is shown, because all tabs share six HTTP/1.1 connections to a node.
  * @param told gets { event, id, data }, data being parsed JSON
  * @param state is told 'live' or 'waiting'
+ * @param missed is called when the stream is live after a break whose events cannot be replayed, so that the page can load its data again
  * @throws Problem when asking again would not help
  */
-export async function follow(path, params, { signal, told, state = () => {} }) {
+export async function follow(path, params, { signal, told, state = () => {}, missed = () => {} }) {
   const stream = { path, params };
   streams.add(stream);
   signal.addEventListener('abort', () => streams.delete(stream));
+  let connection = new AbortController();
+  let wake = () => {};
+  const interrupt = () => {
+    connection.abort();
+    wake();
+  };
+  signal.addEventListener('abort', interrupt);
+  document.addEventListener('visibilitychange', interrupt, { signal });
   let last = '';
-  for (let pause = 500; !signal.aborted; pause = Math.min(pause * 2, 10_000)) {
+  let log = null;
+  let pause = 500;
+  for (let isFirst = true; !signal.aborted; isFirst = false) {
+    if (document.hidden) {
+      await new Promise((done) => { wake = done; });
+      continue;
+    }
+    connection = new AbortController();
     try {
       const headers = { Accept: 'text/event-stream, application/problem+json;q=0.5', ...(last && { 'Last-Event-ID': last }) };
-      const answer = await send('GET', path, { params, headers, signal });
+      const answer = await send('GET', path, { params, headers, signal: connection.signal });
+      const formerLog = log;
+      log = answer.headers.get('Parley-Log') ?? log;
+      // The cluster's data has been replaced, so the last id means nothing any more.
+      if (last && formerLog && log !== formerLog) {
+        last = '';
+        connection.abort();
+        continue;
+      }
       state('live');
+      if (!isFirst && !last) missed();
       pause = 500;
       for await (const message of messages(answer.body)) {
         if (message.id) last = message.id;
+        if (message.event === 'lagged' && 'compacted_revision' in message.data) last = '';
         if (message.event === 'closing') break;
         told(message);
       }
     } catch (failure) {
-      if (signal.aborted) return;
-      if (failure instanceof Problem && failure.status >= 400 && failure.status < 500) throw failure;
+      if (connection.signal.aborted) continue;
+      // The node has compacted the history since the last event, so the stream starts again from the present.
+      if (failure.status === 410 && last) last = '';
+      else if (failure instanceof Problem && failure.status >= 400 && failure.status < 500) throw failure;
     }
     if (signal.aborted) return;
     state('waiting');
-    await new Promise((done) => setTimeout(done, pause));
+    await new Promise((done) => {
+      wake = done;
+      setTimeout(done, pause);
+    });
+    pause = Math.min(pause * 2, 10_000);
   }
 }
 

@@ -46,7 +46,13 @@ export function jsonFault(text) {
   }
 }
 
-const JSON_SYNTAX = { colour: (lines, from, to) => lines.slice(from, to).map(coloured), fault: jsonFault, opensBlock: /[[{]\s*$/ };
+/** As jsonFault, but with the remedy for a text without quotes, of which browsers only name a character. */
+function valueFault(text) {
+  const fault = jsonFault(text);
+  return fault && !/["[{]/.test(text) ? { ...fault, message: 'The value must be JSON, so a string needs double quotes' } : fault;
+}
+
+const JSON_SYNTAX = { colour: (lines, from, to) => lines.slice(from, to).map(coloured), fault: valueFault, opensBlock: /[[{]\s*$/ };
 
 /**
  * @param options label, value, json (whether to colour and check), readonly, onchange(value)

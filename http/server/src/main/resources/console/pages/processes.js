@@ -133,9 +133,15 @@ function logs(name, signal, close) {
   const lines = h('pre.output', { tabindex: '0', 'aria-label': `Output of ${name}` });
   const place = panel(`Output of ${name}`, lines);
   place.querySelector('header').append(h('div.end', button('', close, { icon: 'close', kind: 'quiet', label: 'Close the output' })));
+  // This stream cannot be resumed: each connection begins with the last lines again.
+  const shown = new Set();
   follow(at('/v1/processes', name, 'logs'), { lines: 500 }, {
     signal,
     told({ data }) {
+      const id = `${data.node} ${data.line} ${data.at}`;
+      if (shown.has(id)) return;
+      shown.add(id);
+      if (shown.size > LINES_MAX) shown.delete(shown.values().next().value);
       const isAtEnd = lines.scrollTop + lines.clientHeight > lines.scrollHeight - 20;
       lines.append(h('span', { class: data.stream === 'stderr' ? 'bad-text' : null }, `${data.text}\n`));
       while (lines.childNodes.length > LINES_MAX) lines.firstChild.remove();

@@ -24,6 +24,7 @@ import dev.parley.store.data.Key;
 import dev.parley.store.data.LayerPath;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.MemoryBudget;
+import dev.parley.store.turns.Turns;
 import dev.parley.store.view.ApplicationSchemas;
 import dev.parley.store.view.ConfigSchemas;
 import java.util.ArrayList;
@@ -174,6 +175,7 @@ public final class ConfigChecker {
     }
 
     private static Optional<String> reason(ConfigValidator validator, Key path, Bytes json) {
+        Turns.take();
         try {
             return validator.reasonAgainst(path.toString(), json.utf8());
         } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError broken) {
@@ -216,6 +218,7 @@ public final class ConfigChecker {
 
     /** Compiles the schema of a whole application. @param schema without a {@linkplain #documentMalformation malformation} */
     public DocumentSchema documentSchema(Bytes schema) {
+        Turns.take();
         return new DocumentSchema(schemas.getSchema(schema.utf8(), DOCUMENT_SETTINGS));
     }
 
@@ -229,6 +232,7 @@ public final class ConfigChecker {
     }
 
     private List<Fault> faultsBy(Bytes schema, Checked value) {
+        Turns.take();
         Key path = value.path();
         try {
             if (!compiled.containsKey(schema) && !hasRoomFor(schema)) {
@@ -267,6 +271,7 @@ public final class ConfigChecker {
     }
 
     private Optional<String> malformation(Bytes schema, SchemaValidatorsConfig settings) {
+        Turns.take();
         try {
             Optional<String> broken =
                     schemas

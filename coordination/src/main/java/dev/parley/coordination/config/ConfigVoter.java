@@ -5,6 +5,7 @@ import dev.parley.store.command.Command;
 import dev.parley.store.command.ConfigCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.Submission;
+import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Limits;
@@ -45,6 +46,9 @@ public final class ConfigVoter implements AutoCloseable {
 
     private static final int REASON_CHARS_MAX = 1_000;
 
+    /** Each look checks at most one proposal with more JSON than this, so that small ones do not wait for a series of large ones. */
+    private static final long LARGE_BYTES = 64 << 10;
+
     private final Replica replica;
     private final String node;
     private final ConfigChecker judge;
@@ -57,6 +61,7 @@ public final class ConfigVoter implements AutoCloseable {
     private final Set<Long> voted = new HashSet<>();
 
     private volatile boolean closed;
+    private int largeInThisLook;
 
     private ConfigVoter(Replica replica, String node, ConfigChecker judge, LongSupplier nanos, ConfigNotifier news) {
         this.replica = replica;
@@ -88,11 +93,15 @@ public final class ConfigVoter implements AutoCloseable {
 
     private void look() {
         long seen = 0;
+        largeInThisLook = 0;
         Optional<StateView> newest = replica.view();
         if (newest.isPresent()) {
             seen = vote(newest.get());
         }
-        replica.awaitChange(Keyspace.PROPOSAL, KeyRange.ALL, seen, LOOK_EVERY);
+        // Without a quorum, votes fail at once, and looking again at once would spin.
+        if (largeInThisLook <= 1 || !replica.status().ready()) {
+            replica.awaitChange(Keyspace.PROPOSAL, KeyRange.ALL, seen, LOOK_EVERY);
+        }
     }
 
     /** @return revision of the state that was looked at */
@@ -121,12 +130,22 @@ public final class ConfigVoter implements AutoCloseable {
                     .toNanos();
             giveUpAtNanos.putIfAbsent(id, nanos.getAsLong() + patience);
             if (proposal.get().awaits(node)) {
-                vote(view, proposal.get());
+                if (!isLarge(proposal.get()) || ++largeInThisLook == 1) {
+                    vote(view, proposal.get());
+                }
             } else {
                 voted.add(id);
             }
         }
         endWhenAbandoned(id);
+    }
+
+    private static boolean isLarge(ConfigProposal proposal) {
+        return proposal.changes().stream()
+                        .flatMap(change -> change.json().stream())
+                        .mapToLong(Bytes::size)
+                        .sum()
+                > LARGE_BYTES;
     }
 
     private void vote(StateView view, ConfigProposal proposal) {

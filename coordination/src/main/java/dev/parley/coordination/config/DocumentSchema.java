@@ -7,6 +7,7 @@ import com.networknt.schema.JsonNodePath;
 import com.networknt.schema.JsonSchema;
 import com.networknt.schema.ValidationMessage;
 import dev.parley.coordination.secret.SealedText;
+import dev.parley.store.turns.Turns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -59,6 +60,7 @@ public final class DocumentSchema {
      * @param isComplete false if further layers may add keys and fill placeholders
      */
     public List<Violation> violations(JsonNode document, boolean isComplete) {
+        Turns.take();
         try {
             long steps = Math.min(STEPS_MAX, STEPS_PER_DOCUMENT + STEPS_PER_VALUE * count(document));
             var context = new BoundedContext(schema.createExecutionContext().getExecutionConfig(), steps);

@@ -9,6 +9,7 @@ import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Lock.Claim;
 import dev.parley.store.data.Lock.Holder;
+import dev.parley.store.replica.ChangeWait;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.storage.StateView;
@@ -84,7 +85,7 @@ public record LockWait(Replica replica, LongSupplier nanos, BooleanSupplier stop
 
     /** One request in the queue of a lock, from its arrival there to its end. Used by the thread that waits. */
     private static final class WaitingRequest {
-        /** How long a client that hung up, an ended lease or a stop of the node may go unnoticed. */
+        /** How long a client that hung up, a revoked permission or a stop of the node may go unnoticed. */
         private static final Duration CHECK_EVERY = Duration.ofMillis(500);
 
         /** How long the place of a client that waits in rounds outlasts its connection, which a proxy may have closed. */
@@ -146,11 +147,28 @@ public record LockWait(Replica replica, LongSupplier nanos, BooleanSupplier stop
                 if (leftNanos <= 0) {
                     return hasLaterRound ? new Ended.StillQueued(claim.lease()) : withdraw(false);
                 }
-                keepLeaseAlive();
-                Duration slice = Duration.ofNanos(Math.min(leftNanos, CHECK_EVERY.toNanos()));
-                Replica.Change change = replica.awaitFirstChange(Keyspace.LOCK, grant, seenRevision, slice);
-                seenRevision = Math.max(seenRevision, change.unchangedUpTo());
+                awaitEvent();
             }
+        }
+
+        /** Waits, without reading the state, until there may be a reason to end the request. */
+        private void awaitEvent() {
+            try (ChangeWait change = new ChangeWait(replica, seenRevision)) {
+                change.watch(Keyspace.LOCK, command.lock().grantKey(claim.lease(), claim.owner()));
+                change.watch(Keyspace.LEASE, Leases.keyOf(claim.lease()));
+                do {
+                    keepLeaseAlive();
+                } while (!change.await(Duration.ofNanos(Math.min(
+                                deadlineNanos - now(), ChangeWait.untilMultiple(now(), CHECK_EVERY.toNanos()))))
+                        && goesOn());
+            }
+        }
+
+        private boolean goesOn() {
+            return deadlineNanos - now() > 0
+                    && !queued.revoked().getAsBoolean()
+                    && !queued.clientGone().getAsBoolean()
+                    && !parts.stopping().getAsBoolean();
         }
 
         private Optional<Ended> checkState() {

@@ -46,7 +46,7 @@ public final class ProcessAgent implements AutoCloseable, ProcessHost.Listener {
     private static final Duration NAP = Duration.ofMillis(20);
     private static final Duration ASKED_WITHIN = Duration.ofSeconds(5);
     private static final Duration HANDED_ON_WITHIN = Duration.ofSeconds(2);
-    private static final Duration CRON_STOPPED_WITHIN = Duration.ofSeconds(2);
+    private static final Duration CALL_STOPPED_WITHIN = Duration.ofSeconds(2);
     private static final Duration REPORTED_WITHIN = Duration.ofSeconds(1);
     private static final Duration ANNOUNCE_EVERY = Duration.ofMillis(100);
 
@@ -68,6 +68,7 @@ public final class ProcessAgent implements AutoCloseable, ProcessHost.Listener {
     private long seen;
     private boolean due = true;
     private Duration scanInterval = Duration.ZERO;
+    private Optional<SettledScan> settled = Optional.empty();
 
     private volatile Optional<ProcessHost> host = Optional.empty();
     private volatile boolean taking = true;
@@ -201,7 +202,7 @@ public final class ProcessAgent implements AutoCloseable, ProcessHost.Listener {
 
     /** A node that runs nothing asks the cluster nothing. */
     private boolean isConcerned(ProcessHost runs) {
-        if (!runs.held().isEmpty() || !reports.isEmpty()) {
+        if (!runs.isEmpty() || !reports.isEmpty()) {
             return true;
         }
         Optional<StateView> newest = replica.view();
@@ -219,9 +220,14 @@ public final class ProcessAgent implements AutoCloseable, ProcessHost.Listener {
     }
 
     private void attend(ProcessHost runs, StateView view) {
+        List<Held> instances = runs.held();
+        if (taking && settled.filter(scan -> scan.isValid(view, instances)).isPresent()) {
+            return;
+        }
         boolean mayStart = !shuttingDown && lifeline.mayStart(nanos.getAsLong());
-        List<Errand> errands = ProcessReconciler.decide(view, node, runs.held(), over, taking);
+        List<Errand> errands = ProcessReconciler.decide(view, node, instances, over, taking);
         scanInterval = errands.isEmpty() ? PlacementPlanner.scanInterval(view) : Duration.ZERO;
+        settled = scanInterval.isZero() ? Optional.empty() : Optional.of(SettledScan.of(replica, view, instances));
         for (Errand errand : errands) {
             switch (errand) {
                 case ProcessReconciler.Start start -> {
@@ -249,7 +255,7 @@ public final class ProcessAgent implements AutoCloseable, ProcessHost.Listener {
         if (start.isRetry()) {
             runs.retry(assignment, effects);
         } else {
-            runs.start(assignment, effects);
+            runs.start(assignment, effects, start.earlierRestarts());
         }
         LockSupport.unpark(watch);
     }
@@ -306,9 +312,9 @@ public final class ProcessAgent implements AutoCloseable, ProcessHost.Listener {
     private void watch() {
         ProcessHost runs = host.orElseThrow();
         while (!closed) {
-            LockSupport.parkNanos(this, runs.held().isEmpty() ? LOOK_EVERY.toNanos() : watchEveryNanos());
+            LockSupport.parkNanos(this, runs.isEmpty() ? LOOK_EVERY.toNanos() : watchEveryNanos());
             long now = nanos.getAsLong();
-            if (lifeline.isOver(now) && !runs.held().isEmpty()) {
+            if (lifeline.isOver(now) && !runs.isEmpty()) {
                 LOG.atWarn()
                         .addKeyValue("instances", runs.held().size())
                         .log("lost contact with the cluster; stopping all processes before another node"
@@ -354,9 +360,9 @@ public final class ProcessAgent implements AutoCloseable, ProcessHost.Listener {
                     runs,
                     deadline,
                     heldWith(runs, wanted -> !isCron(wanted) && wanted.stopTimeoutMillis() > affordable));
-            await(() -> runs.held().isEmpty() && reports.isEmpty(), begun + HANDED_ON_WITHIN.toNanos());
+            await(() -> runs.isEmpty() && reports.isEmpty(), begun + HANDED_ON_WITHIN.toNanos());
         }
-        stopBy(runs, nanos.getAsLong() + CRON_STOPPED_WITHIN.toNanos(), heldWith(runs, ProcessAgent::isCron));
+        stopBy(runs, nanos.getAsLong() + CALL_STOPPED_WITHIN.toNanos(), heldWith(runs, ProcessAgent::isCronCall));
         stopBy(runs, deadline, runs.held());
         taking = false;
         LockSupport.unpark(thread);
@@ -382,6 +388,11 @@ public final class ProcessAgent implements AutoCloseable, ProcessHost.Listener {
 
     private static boolean isCron(ProcessSpecification specification) {
         return specification.kind().equals(Kinds.CRON);
+    }
+
+    /** Unlike a program, a called service cannot be asked to end its run, so a shutdown does not wait long for it. */
+    private static boolean isCronCall(ProcessSpecification specification) {
+        return isCron(specification) && Requirements.of(specification).command().isEmpty();
     }
 
     private List<Held> heldWith(ProcessHost runs, Predicate<ProcessSpecification> condition) {

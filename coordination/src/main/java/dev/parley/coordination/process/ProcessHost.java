@@ -23,8 +23,14 @@ public interface ProcessHost extends AutoCloseable {
     /**
      * Runs an instance; what becomes of it goes to the listener. The same name and token once more: nothing happens. A name
      * that still runs with an earlier token must have been stopped before.
+     *
+     * @param earlierRestarts how long ago its predecessors restarted, oldest first; these restarts count toward its limit
      */
-    void start(Assignment assignment, Effects effects);
+    void start(Assignment assignment, Effects effects, List<Duration> earlierRestarts);
+
+    default void start(Assignment assignment, Effects effects) {
+        start(assignment, effects, List.of());
+    }
 
     /** As {@link #start}, for the successor of a failed instance. It gets no restart before it has run for {@link #STABLE_AFTER}. */
     void retry(Assignment assignment, Effects effects);
@@ -46,6 +52,11 @@ public interface ProcessHost extends AutoCloseable {
 
     /** What runs here, or waits to be started again. */
     List<Held> held();
+
+    /** Whether {@link #held} is empty. */
+    default boolean isEmpty() {
+        return held().isEmpty();
+    }
 
     /** The newest lines of a process's output here, oldest first, and then each new one. Close it to end that. */
     AutoCloseable follow(String name, int newest, LogListener listener);

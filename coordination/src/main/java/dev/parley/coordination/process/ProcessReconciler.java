@@ -8,6 +8,7 @@ import dev.parley.store.data.MapView;
 import dev.parley.store.view.Processes;
 import dev.parley.store.view.Processes.Placement;
 import dev.parley.store.view.Processes.Process;
+import dev.parley.store.view.RestartHistory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -26,8 +27,11 @@ final class ProcessReconciler {
     /** Something to do. */
     sealed interface Errand {}
 
-    /** @param isRetry whether it replaces a failed instance */
-    record Start(Assignment assignment, boolean isRetry) implements Errand {}
+    /**
+     * @param isRetry whether it replaces a failed instance
+     * @param earlierRestarts see {@link RestartHistory#of}
+     */
+    record Start(Assignment assignment, boolean isRetry, List<Duration> earlierRestarts) implements Errand {}
 
     /** @param told whether the cluster waits to hear that it stopped */
     record Stop(Held held, boolean told) implements Errand {}
@@ -56,8 +60,10 @@ final class ProcessReconciler {
         own.forEach((each, placement) -> {
             if (!running.contains(each) && !over.contains(each) && !names.contains(each.name())) {
                 Optional<Process> process = wanted(view, placement).filter(found -> taking);
-                errands.add(process.<Errand>map(
-                                found -> new Start(assignment(view, found, placement), placement.failures() > 0))
+                errands.add(process.<Errand>map(found -> new Start(
+                                assignment(view, found, placement),
+                                placement.failures() > 0,
+                                RestartHistory.of(view, placement)))
                         .orElseGet(() -> new Release(each)));
             }
         });

@@ -1,29 +1,33 @@
 package dev.parley.coordination.process;
 
-import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
-import dev.parley.store.data.MapView;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Access.Mode;
+import dev.parley.store.view.InstanceUsers;
 import dev.parley.store.view.Ownership;
 import java.util.Optional;
 
-/** The user who registered a process: as whom it acts, with the rights that this user has at the moment. Any thread. */
+/** The user as whom one instance acts, with the permissions that this user has at the moment. Any thread. */
 final class ProcessUser {
+    private record Known(String name, String identity) {}
+
     private final Replica replica;
     private final String process;
+    private final long token;
 
-    /** The newest that was known. While a process ends, nothing says any more whose it was. */
-    private volatile String name = "";
+    /** An instance may still be stopping when the state no longer names its user. */
+    private volatile Known last = new Known("", "");
 
-    ProcessUser(Replica replica, String process) {
+    ProcessUser(Replica replica, String process, long token) {
         this.replica = replica;
         this.process = process;
+        this.token = token;
+        name(); // The placement may be gone by the time of the instance's first request.
     }
 
-    /** Empty when the process belongs to nobody. */
+    /** Empty when the instance has no user. */
     String name() {
         Optional<StateView> newest = replica.view();
         if (newest.isPresent()) {
@@ -31,12 +35,20 @@ final class ProcessUser {
                 return name(view);
             }
         }
-        return name;
+        return last.name();
     }
 
-    private String name(MapView view) {
-        Access.ownerOf(view, AccessKind.PROCESS, process).ifPresent(owner -> name = owner);
-        return name;
+    private String name(StateView view) {
+        long revision = view.position().revision();
+        Optional<String> current = InstanceUsers.of(view, process, token);
+        if (current.isPresent()) {
+            last = new Known(current.get(), Ownership.identity(view, current.get(), revision));
+            return current.get();
+        }
+        Known known = last;
+        return Ownership.isSame(known.identity(), Ownership.identity(view, known.name(), revision))
+                ? known.name()
+                : Ownership.retired(known.name());
     }
 
     /** Why the process may not do something as of a state; empty when it may. */

@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 
-/** The effects of one instance, by way of this node's replica. It may do what the user may who registered the process. */
+/** The effects of one instance, by way of this node's replica. It has the permissions of its {@link ProcessUser}. */
 final class ReplicaEffects implements Effects {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -40,7 +40,7 @@ final class ReplicaEffects implements Effects {
         this.replica = replica;
         this.name = name;
         this.fences = List.of(new Submission.Fence(Processes.FENCE, name, token));
-        this.user = new ProcessUser(replica, name);
+        this.user = new ProcessUser(replica, name, token);
     }
 
     @Override

@@ -9,9 +9,11 @@ import dev.parley.store.data.MapView;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.LiveMembers;
 import dev.parley.store.view.LiveMembers.LiveMember;
+import dev.parley.store.view.Processes;
 import dev.parley.store.view.Processes.Process;
 import java.io.IOException;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -78,6 +80,33 @@ public record Requirements(List<String> labels, String kind, String command, Opt
         String count = suitable == 0 ? "no node" : "only " + suitable + (suitable == 1 ? " node" : " nodes");
         return Optional.of(
                 count + " can run the process" + (obstacles.isEmpty() ? "" : ": ") + String.join("; ", obstacles));
+    }
+
+    /**
+     * Why the leader would not move the process to the target or, if that is empty, to any other node. The state machine refuses the
+     * remaining cases itself: an unknown target, a cluster of one node, and a process that is stopped or is no singleton.
+     */
+    public static Optional<String> whyImmovable(MapView view, Process process, String target, Set<String> draining) {
+        Requirements requirements = of(process.specification());
+        List<String> obstacles = new ArrayList<>();
+        for (LiveMember member : LiveMembers.all(view)) {
+            boolean isCurrent =
+                    Processes.placement(view, process.name(), member.node()).isPresent();
+            if (target.isEmpty() ? !isCurrent : target.equals(member.node())) {
+                // A user may name a node that has just joined, and will announce its abilities in a moment.
+                boolean announced = target.isEmpty()
+                        ? areAnnounced(view)
+                        : !member.abilities().isEmpty();
+                Optional<String> obstacle = !isCurrent && draining.contains(member.node())
+                        ? Optional.of("node " + member.node() + " is draining")
+                        : requirements.unmetBy(member, announced);
+                if (obstacle.isEmpty()) {
+                    return obstacle;
+                }
+                obstacles.add(obstacle.get());
+            }
+        }
+        return obstacles.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", obstacles));
     }
 
     /** Says what the node lacks, as in "node n1 lacks the label gpu=yes". */

@@ -39,11 +39,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -132,6 +134,24 @@ final class ConfigVoterTest {
     }
 
     @Test
+    void aSmallProposalWaitsForOneLargeProposalAtMost() {
+        register("n1", "n2", "n3");
+        for (String path : List.of("large1", "large2")) {
+            var change = new ConfigChange(Key.of(path), Optional.of(Bytes.utf8("\"" + "x".repeat(70_000) + "\"")));
+            submit("n2", new Propose(List.of(change), new Quorum.All(), Command.Precondition.NONE, "", TIMEOUT_MILLIS));
+        }
+        propose(new Quorum.All());
+        cluster.replica("n3").readLinearizable(0, PATIENCE).close();
+        List<String> checked = new CopyOnWriteArrayList<>();
+        votes("n3", (path, json) -> {
+            checked.add(path);
+            return Optional.empty();
+        });
+        await(() -> checked.contains("large2") && checked.contains("a"));
+        assertTrue(checked.indexOf("a") < checked.indexOf("large2"), checked::toString);
+    }
+
+    @Test
     void theValuesOfAReviewAreCheckedAgainstItsNewSchemas() {
         for (String node : List.of("n1", "n2", "n3")) {
             submit(
@@ -190,6 +210,7 @@ final class ConfigVoterTest {
 
     @Test
     @DisplayName("the leader ends what a proposer left behind, once that had its time")
+    @Tag("slow")
     void theLeaderEndsWhatAProposerLeft() {
         register("n1", "n2", "n3");
         cluster.replica("n2").seekLeadership(true);

@@ -25,10 +25,12 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Deletes a channel and a chat room that have the same messages, in a cluster of three. */
+@Tag("slow")
 final class DeletionsTest {
     private static final List<String> NODES = List.of("n1", "n2", "n3");
     private static final String NAME = "job";

@@ -15,10 +15,12 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Working, dead, hanging and throttling receivers share two hosts, of which one is down for a while. Time is simulated. */
+@Tag("slow")
 final class DeliveriesModelTest {
     private static final long TICK = Deliveries.SLOT_TIME_MAX.toNanos();
     private static final long SECOND = Duration.ofSeconds(1).toNanos();

@@ -35,10 +35,12 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 final class ProxyAndTrustTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
     private static final String CREDENTIALS = "\r\nProxy-Authorization: Basic dTpodW50ZXIy\r\n";

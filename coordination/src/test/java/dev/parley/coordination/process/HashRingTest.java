@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which node a name belongs to is the same everywhere, and changes for few when the nodes change. */
@@ -36,6 +37,7 @@ final class HashRingTest {
     }
 
     @Test
+    @Tag("slow")
     void aNodeThatJoinsGetsAtMostAFairShareAndTwentyPercentAndNothingElseMoves() {
         for (int set = 0; set < SETS; set++) {
             List<String> names = names();

@@ -28,6 +28,7 @@ import java.util.UUID;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class PlacerTest {
@@ -69,6 +70,7 @@ final class PlacerTest {
     }
 
     @Test
+    @Tag("slow")
     void aRestartThatComesDuringThePauseBetweenTwoLooksIsSeen() throws InterruptedException {
         SynchronousQueue<Command> duringPause = new SynchronousQueue<>();
         try (SingleNode node = SingleNode.start();

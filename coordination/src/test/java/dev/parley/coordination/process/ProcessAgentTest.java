@@ -1,6 +1,7 @@
 package dev.parley.coordination.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,6 +16,8 @@ import dev.parley.store.command.AccessCommand;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.LivenessCommand;
 import dev.parley.store.command.PlacementCommand;
+import dev.parley.store.command.PlacementCommand.ReportInstance;
+import dev.parley.store.command.PlacementCommand.ReportInstance.Report;
 import dev.parley.store.command.ProcessCommand;
 import dev.parley.store.command.ProcessCommand.SteerProcess.Wish;
 import dev.parley.store.command.ProcessSpecification;
@@ -24,6 +27,7 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.replica.SingleNode;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.Access;
+import dev.parley.store.view.LiveMembers;
 import dev.parley.store.view.Processes;
 import java.time.Duration;
 import java.util.List;
@@ -76,6 +80,7 @@ final class ProcessAgentTest {
         final AtomicInteger stopsOfAll = new AtomicInteger();
         final AtomicInteger quiesceCalls = new AtomicInteger();
         volatile boolean inRun;
+        volatile List<Duration> earlierRestarts = List.of();
 
         @Override
         public boolean quiesce(String name) {
@@ -84,7 +89,8 @@ final class ProcessAgentTest {
         }
 
         @Override
-        public void start(Assignment assignment, Effects effects) {
+        public void start(Assignment assignment, Effects effects, List<Duration> earlierRestarts) {
+            this.earlierRestarts = earlierRestarts;
             tokens.put(assignment.name(), assignment.token());
             running.put(assignment.name(), effects);
             agent.changed(assignment.name(), assignment.token(), new Running(0));
@@ -195,12 +201,95 @@ final class ProcessAgentTest {
         await(() -> host.running.containsKey("p") && write(host.running.get("p")) instanceof Effect.Done);
     }
 
+    @Test
+    void theNextPlacementStartsWithTheRestartsOfItsPredecessor() {
+        node.useNewestFormat();
+        long token = host.tokens.get("p");
+        submit(new ReportInstance("p", "n1", token, new Report.Running(2)));
+        submit(new ReportInstance("p", "n1", token, new Report.Released(Optional.empty())));
+
+        await(() -> host.tokens.get("p") != token);
+        assertEquals(2, host.earlierRestarts.size());
+    }
+
+    @Test
+    void aSettledScanEndsWithAChangeOfTheInstancesOrTheMembers() {
+        List<ProcessHost.Held> held = List.of(new ProcessHost.Held("p", 1));
+        SettledScan scan;
+        try (StateView view = node.replica().view().orElseThrow()) {
+            scan = new SettledScan(LiveMembers.all(view), held, new CompletableFuture<>());
+            assertTrue(scan.isValid(view, held));
+            assertFalse(scan.isValid(view, List.of()));
+        }
+        submit(new LivenessCommand.Enter("n1", new UUID(2, 2), "1", List.of(), 1, LivenessCommand.Origin.NONE));
+        try (StateView view = node.replica().view().orElseThrow()) {
+            assertFalse(scan.isValid(view, held));
+        }
+    }
+
+    @Test
+    void oneOfManyIdleProcessesCanBeStopped() {
+        node.useNewestFormat();
+        for (int i = 0; i < 20; i++) {
+            submit(new ProcessCommand.PutProcess("idle-" + i, TestProcesses.retried("k", "{}")));
+        }
+        await(() -> host.running.size() == 21);
+        submit(new ProcessCommand.SteerProcess("p", Wish.STOP, ""));
+        await(() -> state() == State.STOPPED && host.running.size() == 20);
+    }
+
     private void submitBy(String user, Command command) {
         node.replica().submit(Submission.of(command).by(user), PATIENCE);
     }
 
     private static String refusal(Effects effects) {
         return assertInstanceOf(Effect.Refused.class, write(effects)).reason();
+    }
+
+    /** Returns the effects of an instance of bob, who may write the key k but not read it. */
+    private Effects runAsBob() {
+        node.useNewestFormat();
+        submit(role("worker", "write key k", "write process p"));
+        submit(new AccessCommand.PutUser("ann", List.of(Access.ROOT), ""));
+        submit(new AccessCommand.PutUser("bob", List.of("worker"), ""));
+        submit(new AccessCommand.SetMode(Access.Mode.ENFORCE.ordinal()));
+        submitBy("bob", REGISTER);
+        await(() -> host.running.containsKey("p"));
+        Effects effects = host.running.get("p");
+        assertInstanceOf(Effect.Done.class, write(effects));
+        return effects;
+    }
+
+    private static void assertReadIsRefused(String reason, Effects effects) {
+        var refusal = assertThrows(Effects.Unavailable.class, () -> effects.read(Area.KEYS, "k"));
+        assertTrue(refusal.getMessage().contains(reason), refusal::getMessage);
+    }
+
+    @Test
+    void aRunKeepsItsUserAfterAnotherUsersUpdate() {
+        Effects old = runAsBob();
+        host.inRun = true;
+        submitBy("ann", new ProcessCommand.UpdateProcess("p", TestProcesses.retried("k", "{}")));
+        assertReadIsRefused("bob, who lacks", old);
+        assertInstanceOf(Effect.Done.class, write(old));
+        submitBy("ann", role("worker", "write process p"));
+        assertInstanceOf(Effect.Refused.class, write(old));
+
+        host.inRun = false;
+        await(() -> !host.running.getOrDefault("p", old).equals(old));
+        assertTrue(host.running.get("p").read(Area.KEYS, "k").isPresent());
+        assertReadIsRefused("bob, who lacks", old);
+    }
+
+    @Test
+    void aRemovedInstanceInheritsNothingFromANamesakeOfItsProcessOrUser() {
+        Effects old = runAsBob();
+        submitBy("ann", new ProcessCommand.DeleteProcess("p"));
+        submitBy("ann", REGISTER);
+        assertReadIsRefused("bob, who lacks", old);
+        submitBy("ann", new AccessCommand.DeleteUser("bob"));
+        submitBy("ann", new AccessCommand.PutUser("bob", List.of(Access.ROOT), ""));
+        assertReadIsRefused("bob, who was deleted", old);
     }
 
     @Test

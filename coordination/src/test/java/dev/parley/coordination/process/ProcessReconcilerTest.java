@@ -202,4 +202,27 @@ final class ProcessReconcilerTest {
                 ProcessReconciler.Start.class, errands(List.of(), true).getFirst());
         assertEquals("s", new String(start.assignment().handedOver().orElseThrow()));
     }
+
+    private int restartsOfSuccessor() {
+        submit(new ReportInstance("p", "n1", placed().token(), new Report.Released(Optional.empty())));
+        place();
+        return assertInstanceOf(
+                        ProcessReconciler.Start.class, errands(List.of(), true).getFirst())
+                .earlierRestarts()
+                .size();
+    }
+
+    @Test
+    void restartsOutlastMovesUntilAUserRestartsTheProcess() {
+        node.useNewestFormat();
+        submit(new ReportInstance("p", "n1", placed().token(), new Report.Ended(1, "boom")));
+        submit(new ReportInstance("p", "n1", placed().token(), new Report.Running(3)));
+        assertEquals(3, restartsOfSuccessor());
+        submit(new ReportInstance("p", "n1", placed().token(), new Report.Running(4)));
+        assertEquals(5, restartsOfSuccessor(), "the history holds no more than the limit");
+
+        submit(new ProcessCommand.SteerProcess("p", Wish.RESTART, ""));
+        submit(new ReportInstance("p", "n1", placed().token(), new Report.Ended(1, "boom")));
+        assertEquals(0, restartsOfSuccessor());
+    }
 }

@@ -36,10 +36,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A callback singleton with the real agent, supervisor, placer and reaper, on a replica in memory. */
+@Tag("slow")
 final class ServiceSingletonTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
@@ -115,6 +116,7 @@ final class TlsFileTest {
     /** {@code -Dfuzz.seed} and {@code -Dfuzz.rounds} make it search further. */
     @Test
     @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Tag("slow")
     void damagedFilesAreReadOrRefused() throws Exception {
         List<String> names = Stream.of(TlsSamples.KEYS, TlsSamples.ENCRYPTED_KEYS, TlsSamples.CERTIFICATES)
                 .flatMap(List::stream)

@@ -20,10 +20,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /** Holds the arrows between modules and packages that docs/ARCHITECTURE.md draws. */
+@Tag("slow")
 class ArchitectureTest {
     private static final String STORE = "dev.parley.store..";
     private static final String COORDINATION = "dev.parley.coordination..";
@@ -157,6 +159,7 @@ class ArchitectureTest {
                                 "dev.parley.http",
                                 "dev.parley.coordination.json..",
                                 "dev.parley.store.memory..",
+                                "dev.parley.store.turns..",
                                 "dev.parley.store.data..",
                                 "dev.parley.store.command.."))));
     }

@@ -18,9 +18,11 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Keeps {@code file-writers.txt} complete, so that nobody adds a write to the node without deciding what a stall of that write blocks. */
+@Tag("slow")
 final class FileWritersTest {
     private static final Pattern WRITES = Pattern.compile(String.join(
             "|",

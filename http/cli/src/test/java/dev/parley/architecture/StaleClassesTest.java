@@ -14,12 +14,14 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code .ci/test} must recompile every class that an edit can affect, and should recompile no other. */
+@Tag("slow")
 final class StaleClassesTest {
     private static final String LIMITS = "base/src/main/java/Limits.java";
     private static final String BASE_TEST = "base/src/test/java/BaseTest.java";

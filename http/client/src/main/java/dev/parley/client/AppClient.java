@@ -2,8 +2,11 @@ package dev.parley.client;
 
 import dev.parley.client.config.RequestedLayers;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** The configuration of one application, merged from the layers of its profiles. Get one from {@link ParleyClient#app}. */
 public final class AppClient {
@@ -55,12 +58,33 @@ public final class AppClient {
     }
 
     /**
-     * As {@link #bind(String, Class, Consumer)}, but delivers the unmerged layers. The Spring Boot starter is built on this method.
+     * As {@link #bind(String, Class, Consumer)}, but delivers the unmerged layers.
      *
      * @param healthCheck as for {@link ConfigBinding#withHealthCheck}; it covers the first value too
      */
     public ConfigBinding<PropertyLayers> bindLayers(Consumer<PropertyLayers> apply, BooleanSupplier healthCheck) {
+        return openLayers(apply, healthCheck, Optional.empty());
+    }
+
+    /**
+     * As {@link #bindLayers(Consumer, BooleanSupplier)}, for a framework that uses some values only when it starts, such as Spring Boot. The
+     * first call of {@code apply} must last until the program has started. If it has failed in the previous process, {@code apply} first gets
+     * the cached values of the last successful start.
+     *
+     * @param pendingRestart is called after {@code apply}. It returns the names that need a restart, each with an object that stays equal
+     *     for as long as the name's value does. Only the names are reported
+     */
+    public ConfigBinding<PropertyLayers> bindLayers(
+            Consumer<PropertyLayers> apply, BooleanSupplier healthCheck, Supplier<Map<String, ?>> pendingRestart) {
+        return openLayers(apply, healthCheck, Optional.of(pendingRestart));
+    }
+
+    private ConfigBinding<PropertyLayers> openLayers(
+            Consumer<PropertyLayers> apply,
+            BooleanSupplier healthCheck,
+            Optional<Supplier<Map<String, ?>>> pendingRestart) {
         var source = new LayersSource(bindings.nodes(), requested, keepsValues, "", PropertyLayers.class);
-        return ConfigBinding.open(source, bindings, PropertyLayers.class, apply, layers -> healthCheck.getAsBoolean());
+        return ConfigBinding.open(
+                source, bindings, PropertyLayers.class, apply, layers -> healthCheck.getAsBoolean(), pendingRestart);
     }
 }

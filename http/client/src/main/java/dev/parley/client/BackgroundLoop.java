@@ -21,6 +21,11 @@ final class BackgroundLoop implements Registration {
 
         /** Withdraws from the cluster. Any thread may call this, also repeatedly. */
         void end();
+
+        /** Whether the activity only reads, so that a program which is shutting down can keep it. */
+        default boolean isObserver() {
+            return false;
+        }
     }
 
     private final Nodes nodes;
@@ -124,6 +129,10 @@ final class BackgroundLoop implements Registration {
         Thread.sleep(Math.max(duration.toMillis(), 0));
     }
 
+    boolean isObserver() {
+        return activity.isObserver();
+    }
+
     synchronized boolean isRunning() {
         return !isStopped;
     }
@@ -143,8 +152,15 @@ final class BackgroundLoop implements Registration {
 
     @Override
     public void close() {
+        boolean wasRunning = isRunning();
         stop();
         if (Thread.currentThread() == thread) {
+            if (wasRunning) {
+                // Work that closes its own task and then goes on must not keep its term either.
+                var closer = new Thread(this::close, thread.getName() + "-closer");
+                closer.setDaemon(true);
+                closer.start();
+            }
             return;
         }
         // A program that is stopping often interrupts its threads, which must not let a successor start early.

@@ -10,6 +10,7 @@ import dev.parley.client.failover.ClientRequest;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,18 +40,28 @@ public final class ClusterConfig {
 
     private final Nodes nodes;
     private final UnaryOperator<ClientRequest> headers;
+    private final FenceSet fences;
+    private final Map<String, Long> unchangedSince;
     private final boolean waitsForAll;
 
     /** The members that a release has besides its changes. */
     private final ObjectNode fields;
 
     ClusterConfig(Nodes nodes) {
-        this(nodes, UnaryOperator.identity(), false, NodeReply.JSON.createObjectNode());
+        this(nodes, UnaryOperator.identity(), FenceSet.NONE, Map.of(), false, NodeReply.JSON.createObjectNode());
     }
 
-    private ClusterConfig(Nodes nodes, UnaryOperator<ClientRequest> headers, boolean waitsForAll, ObjectNode fields) {
+    private ClusterConfig(
+            Nodes nodes,
+            UnaryOperator<ClientRequest> headers,
+            FenceSet fences,
+            Map<String, Long> unchangedSince,
+            boolean waitsForAll,
+            ObjectNode fields) {
         this.nodes = nodes;
         this.headers = headers;
+        this.fences = fences;
+        this.unchangedSince = unchangedSince;
         this.waitsForAll = waitsForAll;
         this.fields = fields;
     }
@@ -61,30 +72,42 @@ public final class ClusterConfig {
      * @param revision 0 if the entry must not exist
      */
     public ClusterConfig ifRevision(long revision) {
-        return new ClusterConfig(nodes, request -> headers.apply(request).ifRevision(revision), waitsForAll, fields);
+        UnaryOperator<ClientRequest> more = request -> headers.apply(request).ifRevision(revision);
+        return new ClusterConfig(nodes, more, fences, unchangedSince, waitsForAll, fields);
     }
 
-    /** Returns a view whose changes are refused with {@code precondition-failed} if an entry below a prefix has changed after a revision. */
+    /**
+     * Returns a view whose changes are refused with {@code precondition-failed} if an entry below a prefix has changed after a revision.
+     * The conditions on other prefixes remain, and an earlier condition on the same prefix is replaced. A request has only one revision, so
+     * all prefixes are checked against the oldest one.
+     */
     public ClusterConfig ifUnchanged(List<String> prefixes, long revision) {
+        Map<String, Long> revisions = new LinkedHashMap<>(unchangedSince);
+        prefixes.forEach(prefix -> revisions.put(prefix, revision));
+        long oldest = revisions.values().stream().min(Long::compare).orElse(revision);
         ObjectNode more = fields.deepCopy();
-        prefixes.forEach(more.putObject("unchanged").put("since", revision).putArray("prefixes")::add);
-        return new ClusterConfig(nodes, headers, waitsForAll, more);
+        ArrayNode all = more.putObject("unchanged").put("since", oldest).putArray("prefixes");
+        revisions.keySet().forEach(all::add);
+        return new ClusterConfig(nodes, headers, fences, revisions, waitsForAll, more);
     }
 
-    /** Returns a view whose changes are refused with {@code fenced} once the lock or the singleton's term has ended. */
+    /**
+     * Returns a view whose changes are refused with {@code fenced} once the lock or the singleton's term has ended. The fences of other
+     * locks remain, and an earlier fence of the same lock is replaced.
+     */
     public ClusterConfig fencedBy(HeldLock lock) {
-        return new ClusterConfig(
-                nodes, request -> headers.apply(request).with("Parley-Fence", lock.fence()), waitsForAll, fields);
+        return new ClusterConfig(nodes, headers, fences.with(lock), unchangedSince, waitsForAll, fields);
     }
 
     /** Returns a view whose changes wait a few seconds for all nodes to apply them, and name the others in {@link Commit#pending}. */
     public ClusterConfig waitingForAll() {
-        return new ClusterConfig(nodes, headers, true, fields);
+        return new ClusterConfig(nodes, headers, fences, unchangedSince, true, fields);
     }
 
     /** Returns a view whose changes have this comment in the history. */
     public ClusterConfig withComment(String comment) {
-        return new ClusterConfig(nodes, headers, waitsForAll, fields.deepCopy().put("comment", comment));
+        ObjectNode more = fields.deepCopy().put("comment", comment);
+        return new ClusterConfig(nodes, headers, fences, unchangedSince, waitsForAll, more);
     }
 
     /**
@@ -150,7 +173,8 @@ public final class ClusterConfig {
     }
 
     private Commit commit(ClientRequest request) {
-        NodeReply reply = nodes.send(headers.apply(waitsForAll ? request.withParameter("applied=all") : request));
+        ClientRequest conditional = fences.addTo(headers.apply(request));
+        NodeReply reply = nodes.send(waitsForAll ? conditional.withParameter("applied=all") : conditional);
         List<String> pending = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
         if (reply.status() != 204) {

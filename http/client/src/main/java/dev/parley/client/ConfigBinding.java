@@ -4,11 +4,13 @@ import dev.parley.client.ParleyException.Outcome;
 import dev.parley.client.config.BindingCache;
 import dev.parley.client.config.BoundState;
 import dev.parley.client.config.RejectionReasons;
+import dev.parley.client.config.StartTracker;
 import dev.parley.client.failover.Failover;
 import dev.parley.client.instance.ConfigVersion;
 import dev.parley.client.instance.InstanceSession;
 import dev.parley.client.instance.InstanceSession.Offer;
 import dev.parley.client.instance.ReportLedger.Account;
+import dev.parley.client.instance.RestartNeed;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Collections;
@@ -21,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A part of the configuration as a record that follows its changes. Get one from {@link AppClient#bind} or {@link ParleyClient#bind}. */
@@ -38,6 +41,10 @@ public final class ConfigBinding<T> implements AutoCloseable {
     private final RejectionReasons reasons;
     private final Account account;
     private final BindingCache cache;
+
+    /** Empty for a program that puts all values into use at once. */
+    private final Optional<StartTracker> starts;
+
     private final Class<T> type;
     private final Consumer<? super T> apply;
     private final BindingRequests requests;
@@ -84,7 +91,12 @@ public final class ConfigBinding<T> implements AutoCloseable {
     private record Applied<T>(
             T value, BoundState state, @Nullable ConfigVersion version) {}
 
-    private ConfigBinding(BindingSource source, BindingContext context, Class<T> type, Consumer<? super T> apply) {
+    private ConfigBinding(
+            BindingSource source,
+            BindingContext context,
+            Class<T> type,
+            Consumer<? super T> apply,
+            Optional<Supplier<Map<String, ?>>> pendingRestart) {
         String subject = source.name() + " as " + type.getName();
         ClientSettings settings = context.nodes().settings();
         this.source = source;
@@ -95,6 +107,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
         account = context.ledger().open(subject);
         cache = new BindingCache(settings.cache(), subject);
         lastStable = cache.load();
+        starts = pendingRestart.map(pending -> new StartTracker(cache, pending));
         requests = new BindingRequests(context.nodes(), source, cache, lastStable.isPresent());
         var setup = new InstanceSession.Setup(
                 HttpClientTransport.identity(settings),
@@ -106,7 +119,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
 
     static <T> ConfigBinding<T> open(
             BindingSource source, BindingContext context, Class<T> type, Consumer<? super T> apply) {
-        return open(source, context, type, apply, value -> true);
+        return open(source, context, type, apply, value -> true, Optional.empty());
     }
 
     static <T> ConfigBinding<T> open(
@@ -114,8 +127,9 @@ public final class ConfigBinding<T> implements AutoCloseable {
             BindingContext context,
             Class<T> type,
             Consumer<? super T> apply,
-            Predicate<? super T> healthCheck) {
-        var binding = new ConfigBinding<>(source, context, type, apply).withHealthCheck(healthCheck);
+            Predicate<? super T> healthCheck,
+            Optional<Supplier<Map<String, ?>>> pendingRestart) {
+        var binding = new ConfigBinding<>(source, context, type, apply, pendingRestart).withHealthCheck(healthCheck);
         try {
             binding.start();
             binding.resources.add(binding, binding::close);
@@ -160,6 +174,20 @@ public final class ConfigBinding<T> implements AutoCloseable {
      */
     public boolean reject(String reason) {
         return rejectLate(inUse, reasons.of(new IllegalStateException(reason)));
+    }
+
+    /**
+     * Rejects the current values and closes the binding, because the program's start has failed after the first callback. A binding that reports
+     * pending restarts also restores the cache to what it held before the start.
+     */
+    public void rejectStart(String reason) {
+        closed = true;
+        cache.startFailed();
+        ConfigVersion version = inUse;
+        if (version != null) {
+            session.rejected(version, reasons.of(new IllegalStateException(reason)));
+        }
+        close();
     }
 
     /** Ends the updates, and tells unfinished roll-outs that this instance leaves. The value stays. */
@@ -211,6 +239,10 @@ public final class ConfigBinding<T> implements AutoCloseable {
         return Objects.requireNonNull(applied);
     }
 
+    private boolean hasStarted() {
+        return applied != null;
+    }
+
     private void startThread(String purpose, Runnable task) {
         Thread thread = new Thread(task, "parley-" + purpose + "-" + source.name());
         thread.setDaemon(true);
@@ -228,7 +260,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
         }
         RuntimeException cause = failure.orElseThrow();
         boolean isOutage = cause instanceof ParleyException known && known.isUnavailable();
-        if (!isOutage || !fallBack("starting with", String.valueOf(cause.getMessage()))) {
+        if (!isOutage || !(fallBack("starting with", String.valueOf(cause.getMessage())) || hasStarted())) {
             throw cause;
         }
     }
@@ -255,7 +287,8 @@ public final class ConfigBinding<T> implements AutoCloseable {
             Optional<Offer<BoundState>> replacement = awaitReplacement(offer);
             if (replacement.isPresent()) {
                 startWith(replacement.get());
-            } else if (hasAlternativeTo(offer) && fallBack("starting with", "the current revision was rejected")) {
+            } else if ((hasAlternativeTo(offer) && fallBack("starting with", "the current revision was rejected"))
+                    || hasStarted()) {
                 seen = offer.config();
             } else {
                 throw refusal;
@@ -441,11 +474,38 @@ public final class ConfigBinding<T> implements AutoCloseable {
     }
 
     private void applyState(BoundState state, @Nullable ConfigVersion version) {
+        if (!hasStarted() && starts.isPresent()) {
+            cache.beginStart(Optional.of(state).filter(any -> isStable(version)))
+                    .ifPresent(this::startAsBefore);
+        }
+        putIntoUse(state, version);
+    }
+
+    /** The current values follow as a change, so the program ends up like an instance that was never restarted. */
+    private void startAsBefore(BoundState started) {
+        String what = "the cached revision " + started.revision() + " of " + source.name();
+        try {
+            putIntoUse(started, null);
+            LOG.log(Level.WARNING, "started with " + what + ", because the previous start had failed");
+        } catch (RuntimeException refusal) {
+            LOG.log(Level.WARNING, "cannot use " + what + ": " + reasons.of(refusal));
+        }
+    }
+
+    /** @param version null for a cached state */
+    private static boolean isStable(@Nullable ConfigVersion version) {
+        return version == null || version.isStable();
+    }
+
+    private void putIntoUse(BoundState state, @Nullable ConfigVersion version) {
         reasons.protect(state.secrets());
         T value = source.binder().bind(state.fragments(), type);
         isDirty = true;
         callBack(value);
         isDirty = false;
+        if (!hasStarted()) {
+            starts.ifPresent(tracker -> tracker.started(state, isStable(version)));
+        }
         applied = new Applied<>(value, state, version);
         inUse = version;
     }
@@ -482,7 +542,11 @@ public final class ConfigBinding<T> implements AutoCloseable {
             lastStable = Optional.of(offer.config());
             cache.store(offer.config());
         }
-        session.accepted(offer.version());
+        session.accepted(
+                offer.version(),
+                starts.map(tracker ->
+                                tracker.accepted(offer.config(), offer.version().isStable()))
+                        .orElse(RestartNeed.NONE));
     }
 
     private boolean rejectLate(@Nullable ConfigVersion version, String reason) {

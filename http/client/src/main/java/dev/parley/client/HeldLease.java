@@ -1,6 +1,7 @@
 package dev.parley.client;
 
 import dev.parley.client.failover.ClientRequest;
+import dev.parley.client.failover.Failover;
 import dev.parley.client.failover.LeaseRenewer;
 import dev.parley.client.failover.RequestFailure;
 import java.time.Duration;
@@ -11,6 +12,8 @@ import java.util.concurrent.CompletionStage;
  * the program dies, the lease ends after its time to live.
  */
 public final class HeldLease implements AutoCloseable {
+    private static final long RETRY_DELAY_MILLIS = 200;
+
     private final Nodes nodes;
     private final LeaseRenewer renewer;
 
@@ -74,6 +77,30 @@ public final class HeldLease implements AutoCloseable {
         renewer.stop();
         nodes.resources().remove(this);
         return held;
+    }
+
+    /**
+     * Renews a lease that counts as lost one more time, in the background, as soon as a node responds. The cluster may have kept the lease
+     * through an outage. Its holder then has one TTL to stop its work, and cannot block a successor for longer.
+     */
+    void renewOnceMore() {
+        var thread = new Thread(this::awaitRenewal, "parley-lease-" + id());
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private void awaitRenewal() {
+        while (!renewer.isStopped()) {
+            try {
+                renewer.renew(nodes.briefly().settings().timeout());
+                return;
+            } catch (RuntimeException failure) {
+                if (!(failure instanceof RequestFailure request && request.isTemporary())) {
+                    return;
+                }
+                Failover.pause(RETRY_DELAY_MILLIS, false);
+            }
+        }
     }
 
     /** Unlike {@link #close}, this also ends a lease that counts as lost, which the cluster may have kept through an outage. */

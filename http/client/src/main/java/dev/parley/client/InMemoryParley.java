@@ -12,8 +12,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /**
  * A stand-in for a cluster in unit tests. Its {@linkplain #client() clients} are real ones that use neither a network nor a disk.
  *
- * <p>It has no access control, schemas, secrets, protections, roll-outs or limits. A list of keys has one page, and a supervised singleton
- * stays {@code pending}. Test those against a node.
+ * <p>It has no access control, schemas, secrets, protections, roll-outs or quotas. A list of keys has one page, and a supervised singleton
+ * stays {@code pending}, with only its name and kind checked. Test those against a node.
  */
 public final class InMemoryParley implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -70,6 +70,14 @@ public final class InMemoryParley implements AutoCloseable {
     /** Moves the clock by which jobs count their periods. A job whose period begins then runs on its own thread. */
     public void advance(Duration time) {
         cluster.advance(time);
+    }
+
+    /**
+     * Declares the kinds that plug-ins add to your nodes, which may be none. {@link ProcessClient#registerSingleton} then refuses unknown
+     * kinds, as a node does. Until then, any kind may be a plug-in's, and is accepted.
+     */
+    public void declarePlugInKinds(String... kinds) {
+        cluster.declarePlugInKinds(List.of(kinds));
     }
 
     /** Ends all locks, terms and registrations, as a long pause would. Their fences fail at once, and their holders notice within 2 s. */

@@ -15,17 +15,23 @@ public final class KeyClient {
     private static final String KEYS = "/v1/kv/";
 
     private final Nodes nodes;
-    private final String fence;
+    private final FenceSet fences;
 
-    /** @param fence empty for none */
-    KeyClient(Nodes nodes, String fence) {
-        this.nodes = nodes;
-        this.fence = fence;
+    KeyClient(Nodes nodes) {
+        this(nodes, FenceSet.NONE);
     }
 
-    /** The same keys, but writes are refused with {@code fenced} once the lock is no longer held. */
+    private KeyClient(Nodes nodes, FenceSet fences) {
+        this.nodes = nodes;
+        this.fences = fences;
+    }
+
+    /**
+     * The same keys, but writes are refused with {@code fenced} once the lock is no longer held. The fences of other locks remain, and an
+     * earlier fence of the same lock is replaced.
+     */
     public KeyClient fencedBy(HeldLock lock) {
-        return new KeyClient(nodes, lock.fence());
+        return new KeyClient(nodes, fences.with(lock));
     }
 
     /** Reads a key. */
@@ -158,7 +164,7 @@ public final class KeyClient {
     }
 
     private NodeReply write(ClientRequest request) {
-        return nodes.send(fence.isEmpty() ? request : request.with("Parley-Fence", fence));
+        return nodes.send(fences.addTo(request));
     }
 
     private ConditionalWrite writeIf(long revision, ClientRequest request) {

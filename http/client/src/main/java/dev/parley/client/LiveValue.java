@@ -86,6 +86,11 @@ public final class LiveValue<T> implements Registration {
         }
 
         @Override
+        public boolean isObserver() {
+            return true;
+        }
+
+        @Override
         public void end() {
             source.close();
         }

@@ -25,7 +25,10 @@ final class Nodes {
     private final OpenResources resources;
 
     Nodes(ClientSettings settings, NodeTransport transport) {
-        this(settings, new Failover(settings.endpoints(), transport), new OpenResources(transport::close));
+        this(
+                settings,
+                new Failover(settings.endpoints(), transport),
+                new OpenResources(transport::close, settings.lockTtl()));
     }
 
     private Nodes(ClientSettings settings, Failover failover, OpenResources resources) {

@@ -1,18 +1,25 @@
 package dev.parley.client;
 
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** What a client must end when it is closed. Thread-safe; no lock is held while a resource closes. */
 final class OpenResources {
     private final Set<BackgroundLoop> loops = ConcurrentHashMap.newKeySet();
+    private final Set<TermRunner> runs = ConcurrentHashMap.newKeySet();
     private final Map<Object, Runnable> others = new ConcurrentHashMap<>();
     private final Runnable disconnect;
+    private final Duration grace;
     private volatile boolean acceptsLoops = true;
     private volatile boolean acceptsOthers = true;
 
-    OpenResources(Runnable disconnect) {
+    /** @param grace how long a run may take to stop */
+    OpenResources(Runnable disconnect, Duration grace) {
+        this.grace = grace;
         this.disconnect = disconnect;
     }
 
@@ -21,6 +28,11 @@ final class OpenResources {
         if (!acceptsLoops) {
             loop.stop();
         }
+    }
+
+    /** Adds a run on one of the program's own threads. */
+    void add(TermRunner run) {
+        runs.add(run);
     }
 
     /** @throws ParleyException if the client has been closed, after closing the resource */
@@ -34,14 +46,26 @@ final class OpenResources {
 
     void remove(Object resource) {
         loops.remove(resource);
+        runs.remove(resource);
         others.remove(resource);
+    }
+
+    boolean stopTasks() {
+        List<BackgroundLoop> tasks =
+                loops.stream().filter(loop -> !loop.isObserver()).toList();
+        tasks.forEach(BackgroundLoop::stop);
+        tasks.forEach(BackgroundLoop::close);
+        return !tasks.isEmpty();
     }
 
     /** The loops end first, because a singleton's task may need its locks and bindings until it has stopped. */
     void close() {
         acceptsLoops = false;
         loops.forEach(BackgroundLoop::stop);
+        List<CompletableFuture<Boolean>> stopping =
+                runs.stream().map(run -> run.stop(grace)).toList();
         loops.forEach(BackgroundLoop::close);
+        stopping.forEach(CompletableFuture::join);
         acceptsOthers = false;
         others.values().forEach(Runnable::run);
         others.clear();

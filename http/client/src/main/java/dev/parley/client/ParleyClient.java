@@ -25,7 +25,7 @@ public final class ParleyClient implements AutoCloseable {
     ParleyClient(Nodes nodes, Duration clockCheckInterval) {
         this.clockCheckInterval = clockCheckInterval;
         this.nodes = nodes;
-        this.keys = new KeyClient(nodes, "");
+        this.keys = new KeyClient(nodes);
         this.bindings = new BindingContext(nodes);
     }
 
@@ -112,6 +112,7 @@ public final class ParleyClient implements AutoCloseable {
     /**
      * Runs a job at most once in each period, on one of the instances that make this call. The schedule is a {@link #singleton} of this name.
      * The current period runs at once unless it has run already. A run that fails is not repeated, and missed periods are not made up.
+     * After a failed run, the instance resigns, so that another instance gets the next period.
      *
      * @param period whole seconds, up to 366 days. Periods are aligned to the Unix epoch, and follow the nodes' clocks
      */
@@ -128,19 +129,27 @@ public final class ParleyClient implements AutoCloseable {
 
     /**
      * Does one run of a job on the calling thread, for programs that have a scheduler of their own. The instance leads the election of this
-     * name while the job runs.
+     * name while the job runs. The thread is interrupted if the term is lost or the client is closed. A job that throws counts as failed.
      *
      * @param due the scheduled time, to the second, which must be the same on all instances
      * @return false if this run or a later one has been claimed, or if an earlier run is still under way
      * @throws ParleyException without running the job, also if {@code due} is more than a minute ahead of the node's clock
      */
     public boolean runOnce(String name, Instant due, Runnable job) {
-        return new RunClaims(nodes, name).runOnce(now -> due, job);
+        return runOnce(name, RunSchedule.single(now -> due), term -> job.run());
     }
 
     /** As {@link #runOnce(String, Instant, Runnable)}, for the current period as {@link #oncePer} counts it. */
     public boolean runOnce(String name, Duration period, Runnable job) {
-        return new RunClaims(nodes, name).runOnce(new JobPeriod(period)::startAt, job);
+        return runOnce(name, RunSchedule.single(new JobPeriod(period)::startAt), term -> job.run());
+    }
+
+    /**
+     * As {@link #runOnce(String, Instant, Runnable)}, but the cluster also learns when to expect the next run, and reports the job if that
+     * run is overdue. The job gets the term to fence its writes.
+     */
+    public boolean runOnce(String name, RunSchedule schedule, Consumer<HeldLock> job) {
+        return new SingleRun(nodes, name, schedule).attempt(job);
     }
 
     /**
@@ -215,6 +224,16 @@ public final class ParleyClient implements AutoCloseable {
     /** As {@link #bind(String, Class, Consumer)}, for a program that looks at {@link ConfigBinding#get()} whenever it needs the value. */
     public <T> ConfigBinding<T> bind(String path, Class<T> type) {
         return bind(path, type, value -> {});
+    }
+
+    /**
+     * {@linkplain Registration#close Closes} all registrations, group memberships, singletons and periodic jobs, as the first step of a
+     * shutdown. Everything else keeps working, including bindings and lists of instances, so the program can finish its requests.
+     *
+     * @return whether there were any
+     */
+    public boolean stopTasks() {
+        return nodes.resources().stopTasks();
     }
 
     /**

@@ -54,6 +54,10 @@ public final class ParleyException extends RuntimeException {
         return new ParleyException(Outcome.NOT_APPLIED, "the client has been closed");
     }
 
+    ParleyException withMessage(String message) {
+        return new ParleyException(outcome, message, problem(), status);
+    }
+
     private static String withViolations(String message, JsonNode problem) {
         List<String> unmentioned = violations(problem).stream()
                 .filter(violation -> !message.contains(violation))

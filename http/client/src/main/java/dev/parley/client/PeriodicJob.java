@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /** The work of the singleton behind {@link ParleyClient#oncePer}: it claims each period, and runs the job for those that it gets. */
@@ -38,9 +39,21 @@ final class PeriodicJob implements SingletonCampaign.Work {
         while (term.isHeld() && loop.isRunning()) {
             RunClaims.Reading reading = claims.read();
             Instant start = period.startAt(reading.now());
-            if (claims.claim(reading, start, term)) {
-                runJob(start, term);
-            } else {
+            Instant next = start.plus(period.length());
+            Optional<RunClaims.Claim> claim = claims.claim(reading, start, Optional.of(next), term);
+            if (claim.isPresent()) {
+                boolean isDone = false;
+                try {
+                    isDone = runJob(start, term);
+                } finally {
+                    claims.finish(claim.get(), isDone, Optional.of(next), loop::isRunning);
+                }
+                if (!isDone) {
+                    // The instance resigns, because the job may succeed on another one.
+                    return;
+                }
+            } else if (!reading.isUnclaimed(start)) {
+                claims.postpone(reading, next, term);
                 // The node's time is rounded down, so the next period may begin up to a second sooner.
                 Duration sleep =
                         Collections.max(List.of(period.leftAt(reading.now()).minusSeconds(1), SLEEP_MIN));
@@ -49,12 +62,14 @@ final class PeriodicJob implements SingletonCampaign.Work {
         }
     }
 
-    private void runJob(Instant start, HeldLock term) {
+    private boolean runJob(Instant start, HeldLock term) {
         try {
             job.accept(start, term);
+            return true;
         } catch (RuntimeException failure) {
             BackgroundLoop.LOG.log(
                     Level.WARNING, "the job " + name + " has failed in the period from " + start, failure);
+            return false;
         }
     }
 }

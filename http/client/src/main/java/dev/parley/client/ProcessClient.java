@@ -65,7 +65,17 @@ public final class ProcessClient {
     public Status registerSingleton(String name, Map<String, ?> specification) {
         Map<String, Object> body = new TreeMap<>(specification);
         body.put("name", name);
-        return new Status(nodes.send(ClientRequest.post("/v1/singletons", ValueEncoder.toJson(body))));
+        try {
+            return new Status(nodes.send(ClientRequest.post("/v1/singletons", ValueEncoder.toJson(body))));
+        } catch (ParleyException refusal) {
+            if (!refusal.type().equals("name-taken")) {
+                throw refusal;
+            }
+            throw refusal.withMessage(
+                    "the process " + name + " exists with another specification, perhaps because an operator has"
+                            + " updated it. Compare with 'parley process get " + name + "'. Then either register that"
+                            + " specification, or change it with 'parley process update " + name + "'");
+        }
     }
 
     /** Reads a singleton's status. */

@@ -11,12 +11,17 @@ import java.time.format.DateTimeParseException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.UnaryOperator;
+import java.util.function.BooleanSupplier;
 
 /**
  * Decides which instance does a run of a job. The libraries of all languages share one key per job:
  *
- * <pre>once-per/&lt;name&gt; = {"start": &lt;epoch seconds&gt;, "instance": "web-1", "claim": "&lt;random&gt;"}</pre>
+ * <pre>
+ * once-per/&lt;name&gt; = {"start": &lt;epoch seconds&gt;, "instance": "web-1", "claim": "&lt;random&gt;",
+ *                    "term": &lt;token&gt;, "state": "running", "previous": "failed", "next": &lt;epoch seconds&gt;}
+ * </pre>
+ *
+ * <p>The fields of the second line tell the nodes whether the job is healthy. Version 1.2 neither reads nor writes them.
  *
  * <p>A run belongs to the instance that raises {@code start} to the run's time with a compare-and-swap. The number never decreases, so no
  * clock can make a run happen twice. The time comes from a node, so that a client's wrong clock cannot use up future runs either. Not
@@ -30,15 +35,26 @@ final class RunClaims {
      *
      * @param revision 0 if the job has never run
      */
-    record Reading(Instant now, long revision, long startSeconds, String claim) {
+    record Reading(Instant now, long revision, ObjectNode last) {
+        long startSeconds() {
+            return last.path("start").asLong();
+        }
+
+        String state() {
+            return last.path("state").asText();
+        }
+
         boolean isUnclaimed(Instant start) {
-            return revision == 0 || startSeconds < start.getEpochSecond();
+            return revision == 0 || startSeconds() < start.getEpochSecond();
         }
 
         boolean isFarAhead(long epochSeconds) {
             return epochSeconds > now.plus(SKEW_MAX).getEpochSecond();
         }
     }
+
+    /** A run that this instance must do, as the key records it. */
+    record Claim(long revision, ObjectNode run) {}
 
     private final Nodes nodes;
     private final String name;
@@ -47,7 +63,7 @@ final class RunClaims {
     /** Changes after each successful claim. If the key has this id, a write with an unknown outcome has won a run that is still to do. */
     private String claimId = UUID.randomUUID().toString();
 
-    private boolean hasWarned;
+    private boolean isSuspended;
 
     RunClaims(Nodes nodes, String name) {
         this.nodes = nodes;
@@ -61,20 +77,17 @@ final class RunClaims {
         NodeReply reply = nodes.send(new ClientRequest("POST", "/v1/txn", Map.of(), body, ClientRequest.Effect.READ));
         JsonNode item = reply.json().at("/results/0/get/item");
         if (!item.isObject()) {
-            return new Reading(timeOf(reply), 0, 0, "");
+            return new Reading(timeOf(reply), 0, NodeReply.JSON.createObjectNode());
         }
         Entry entry = EntryJson.entry(item);
         JsonNode last = NodeReply.parsed(entry.value().shared());
         if (!last.path("start").isIntegralNumber()) {
             throw notRun("the key " + key + " holds something other than its last run");
         }
-        var reading = new Reading(
-                timeOf(reply),
-                entry.revision(),
-                last.path("start").asLong(),
-                last.path("claim").asText());
-        if (reading.isFarAhead(reading.startSeconds()) && !hasWarned) {
-            hasWarned = true;
+        var reading = new Reading(timeOf(reply), entry.revision(), (ObjectNode) last);
+        boolean wasSuspended = isSuspended;
+        isSuspended = reading.isFarAhead(reading.startSeconds());
+        if (isSuspended && !wasSuspended) {
             BackgroundLoop.LOG.log(
                     Level.WARNING,
                     "the job " + name + " is suspended, because its last run lies in the future;"
@@ -92,49 +105,92 @@ final class RunClaims {
         }
     }
 
-    /** Returns true, at most once in the whole cluster, if the caller must do the run that starts at this time. */
-    boolean claim(Reading reading, Instant start, HeldLock term) {
-        boolean isOurs = reading.isUnclaimed(start)
-                ? write(reading.revision(), start, term)
-                : reading.claim().equals(claimId) && reading.startSeconds() == start.getEpochSecond();
-        if (isOurs) {
+    /** Returns a claim, at most once in the whole cluster, if the caller must do the run that starts at this time. */
+    Optional<Claim> claim(Reading reading, Instant start, Optional<Instant> next, HeldLock term) {
+        Optional<Claim> claim = Optional.empty();
+        if (reading.isUnclaimed(start)) {
+            claim = write(reading.revision(), newRun(reading, start, next), term);
+        } else if (reading.startSeconds() == start.getEpochSecond()
+                && reading.last().path("claim").asText().equals(claimId)) {
+            // A node considers a run dead if its term has ended, so the key must name the current term.
+            claim = reading.last().path("term").asLong() == term.token()
+                    ? Optional.of(new Claim(reading.revision(), reading.last()))
+                    : write(reading.revision(), reading.last(), term);
+        }
+        if (claim.isPresent()) {
             claimId = UUID.randomUUID().toString();
         }
-        return isOurs;
+        return claim;
     }
 
-    private boolean write(long revision, Instant start, HeldLock term) {
+    private ObjectNode newRun(Reading reading, Instant start, Optional<Instant> next) {
         ObjectNode run = NodeReply.JSON
                 .createObjectNode()
                 .put("start", start.getEpochSecond())
                 .put("instance", nodes.settings().name())
-                .put("claim", claimId);
-        Value value = Value.of(run.toString()).as("application/json");
-        return new KeyClient(nodes, term.fence()).putIf(key, revision, value) instanceof ConditionalWrite.Done;
+                .put("claim", claimId)
+                .put("state", "running");
+        if (reading.state().equals("running") || reading.state().equals("failed")) {
+            run.put("previous", "failed");
+        }
+        next.ifPresent(time -> run.put("next", time.getEpochSecond()));
+        return run;
     }
 
-    /** @param startAt finds the run's time from the node's time */
-    boolean runOnce(UnaryOperator<Instant> startAt, Runnable job) {
-        Reading reading = read();
-        Instant start = startAt.apply(reading.now());
-        if (reading.isFarAhead(start.getEpochSecond())) {
-            throw notRun("it is due at " + start + ", but the node's time is only " + reading.now());
-        }
-        Optional<HeldLock> term = reading.isUnclaimed(start)
-                ? HeldLock.lead(nodes, name, nodes.settings().name(), Duration.ZERO)
+    private Optional<Claim> write(long revision, ObjectNode fields, HeldLock term) {
+        ObjectNode run = fields.deepCopy().put("term", term.token());
+        return new KeyClient(nodes).fencedBy(term).putIf(key, revision, valueOf(run))
+                        instanceof ConditionalWrite.Done done
+                ? Optional.of(new Claim(done.revision(), run))
                 : Optional.empty();
-        try {
-            boolean isOurs = term.isPresent() && claim(reading, start, term.get());
-            if (isOurs) {
-                job.run();
-            }
-            return isOurs;
-        } finally {
-            term.ifPresent(held -> held.lease().revoke());
+    }
+
+    /** Corrects the next due time of a job whose period has been made longer, which would otherwise count as overdue. */
+    void postpone(Reading reading, Instant next, HeldLock term) {
+        if (reading.state().equals("done")
+                && reading.last().path("next").asLong(Long.MAX_VALUE) < next.getEpochSecond()) {
+            new KeyClient(nodes)
+                    .fencedBy(term)
+                    .putIf(
+                            key,
+                            reading.revision(),
+                            valueOf(reading.last().deepCopy().put("next", next.getEpochSecond())));
         }
     }
 
-    private ParleyException notRun(String cause) {
+    /**
+     * Records the result of a run, even on an interrupted thread. The write needs no fence: it fails if the key has changed since the claim,
+     * and the result stays true after the term has ended.
+     *
+     * @param mayRetry whether to keep trying during an outage
+     */
+    void finish(Claim claim, boolean isDone, Optional<Instant> next, BooleanSupplier mayRetry) {
+        ObjectNode run = claim.run().deepCopy().put("state", isDone ? "done" : "failed");
+        next.ifPresent(time -> run.put("next", time.getEpochSecond()));
+        boolean isInterrupted = false;
+        while (true) {
+            isInterrupted |= Thread.interrupted();
+            try {
+                new KeyClient(nodes.briefly()).putIf(key, claim.revision(), valueOf(run));
+                break;
+            } catch (ParleyException failure) {
+                if (!Thread.currentThread().isInterrupted() && !(failure.isUnavailable() && mayRetry.getAsBoolean())) {
+                    BackgroundLoop.LOG.log(
+                            Level.WARNING, "the job " + name + " could not record its result: " + failure.getMessage());
+                    break;
+                }
+            }
+        }
+        if (isInterrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static Value valueOf(ObjectNode run) {
+        return Value.of(run.toString()).as("application/json");
+    }
+
+    ParleyException notRun(String cause) {
         return new ParleyException(ParleyException.Outcome.NOT_APPLIED, "the job " + name + " cannot run: " + cause);
     }
 }

@@ -86,7 +86,7 @@ final class ServiceEntry implements BackgroundLoop.Activity {
 
     private boolean isKeyMissing() {
         try {
-            return mayRead && new KeyClient(nodes, "").get(key).isEmpty();
+            return mayRead && new KeyClient(nodes).get(key).isEmpty();
         } catch (ParleyException failure) {
             if (failure.missingPermission().isEmpty()) {
                 throw failure;

@@ -1,12 +1,10 @@
 package dev.parley.client;
 
 import dev.parley.client.instance.InstanceSession;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
-/** Campaigns again and again, and works during each term. It resigns only after the work has ended, so that terms do not overlap. */
+/** Campaigns again and again, and works during each term. */
 final class SingletonCampaign implements BackgroundLoop.Activity {
     interface Work {
         void run(HeldLock term, BackgroundLoop loop) throws Exception;
@@ -21,9 +19,6 @@ final class SingletonCampaign implements BackgroundLoop.Activity {
 
     /** The term that this instance has won and has not resigned yet. */
     private volatile Optional<HeldLock> won = Optional.empty();
-
-    /** The term whose loss interrupts the work. Guarded by this. */
-    private @Nullable HeldLock serving;
 
     SingletonCampaign(Nodes nodes, String name, Work work) {
         this.nodes = nodes;
@@ -49,35 +44,29 @@ final class SingletonCampaign implements BackgroundLoop.Activity {
     }
 
     private void serve(HeldLock term, BackgroundLoop loop) throws Exception {
-        Thread worker = Thread.currentThread();
-        setServing(term);
-        term.lost().thenRun(() -> interruptIfServing(term, worker));
         try {
-            work.run(term, loop);
+            new TermRunner(term).run(() -> {
+                try {
+                    work.run(term, loop);
+                } finally {
+                    Thread.interrupted();
+                }
+            });
         } catch (InterruptedException toldToStop) {
             // This is how most tasks end.
         } finally {
-            setServing(null);
-            Thread.interrupted();
-            end();
-        }
-    }
-
-    private synchronized void setServing(@Nullable HeldLock term) {
-        serving = term;
-    }
-
-    private synchronized void interruptIfServing(HeldLock term, Thread worker) {
-        if (serving == term) {
-            worker.interrupt();
-            BackgroundLoop.LOG.log(Level.WARNING, "this instance has lost the singleton " + name);
+            forgetTerm();
         }
     }
 
     @Override
     public void end() {
         won.ifPresent(term -> term.lease().revoke());
-        // If closing the loop has interrupted the revocation, the loop's last call repeats it.
+        forgetTerm();
+    }
+
+    /** If closing the loop has interrupted the revocation, the loop's last call of {@link #end} repeats it. */
+    private void forgetTerm() {
         if (!Thread.currentThread().isInterrupted()) {
             won = Optional.empty();
         }

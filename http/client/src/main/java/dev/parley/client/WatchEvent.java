@@ -13,8 +13,8 @@ public sealed interface WatchEvent {
     }
 
     /**
-     * Revisions that were not told yet are gone, because the cluster has given up its history before this one. It is the last event of a
-     * watch. List the keys, and watch them from the revision after that of the list.
+     * Revisions that were not told yet are gone, because the cluster has given up its history before this one, or because its data has
+     * been replaced. It is the last event of a watch. List the keys, and watch them from the revision after that of the list.
      */
     record Compacted(long revision) implements WatchEvent {}
 }

@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.client.memory.MemoryCluster;
+import dev.parley.client.memory.MemoryTransport;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -107,15 +111,35 @@ class CallFailuresTest {
             var claims = new RunClaims(nodes, "report");
             Instant start = Instant.ofEpochSecond(60);
 
-            assertThrows(
-                    ParleyException.class, () -> claims.claim(new RunClaims.Reading(start, 0, 0, ""), start, term));
+            var missing = new RunClaims.Reading(start, 0, NodeReply.JSON.createObjectNode());
+            assertThrows(ParleyException.class, () -> claims.claim(missing, start, Optional.empty(), term));
 
-            var stored = new RunClaims.Reading(
-                    start, 7, 60, written.get().path("claim").asText());
-            assertFalse(new RunClaims(nodes, "report").claim(stored, start, term));
-            assertTrue(claims.claim(stored, start, term));
-            assertFalse(claims.claim(stored, start, term));
+            var stored = new RunClaims.Reading(start, 7, (ObjectNode) written.get());
+            assertFalse(new RunClaims(nodes, "report")
+                    .claim(stored, start, Optional.empty(), term)
+                    .isPresent());
+            assertTrue(claims.claim(stored, start, Optional.empty(), term).isPresent());
+            assertFalse(claims.claim(stored, start, Optional.empty(), term).isPresent());
             nodes.resources().close();
+        }
+    }
+
+    @Test
+    void aLeaderThatHasBeenReplacedClaimsNoRun() {
+        var cluster = new MemoryCluster(Clock.systemUTC());
+        var nodes = new Nodes(
+                ClientSettings.of("in-memory.invalid"), new MemoryTransport(cluster, ParleyException::closed));
+        try (var parley = new ParleyClient(nodes, Duration.ofMinutes(1))) {
+            HeldLock term = parley.lead("report", "", Duration.ZERO).orElseThrow();
+            var claims = new RunClaims(nodes, "report");
+            RunClaims.Reading reading = claims.read();
+            cluster.expireLeases();
+
+            var refusal = assertThrows(
+                    ParleyException.class, () -> claims.claim(reading, reading.now(), Optional.empty(), term));
+
+            assertEquals("fenced", refusal.type());
+            assertEquals(Optional.empty(), parley.keys().get("once-per/report"));
         }
     }
 

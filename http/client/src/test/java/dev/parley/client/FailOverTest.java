@@ -200,6 +200,28 @@ class FailOverTest {
     }
 
     @Test
+    void aWatchEndsAtAnotherLogButNotAtANodeThatNamesNone() {
+        String change = "id: %d\ndata: {\"revision\":%<d,\"events\":[]}\n\n";
+        try (var node = FakeNode.start(
+                        exchange -> {
+                            exchange.getResponseHeaders().set("Parley-Log", "former");
+                            FakeNode.events("event: bookmark\nid: 3\ndata: {}\n\n")
+                                    .to(exchange);
+                        },
+                        FakeNode.events(change.formatted(4)),
+                        exchange -> {
+                            exchange.getResponseHeaders().set("Parley-Log", "new");
+                            exchange.getResponseHeaders().set("Parley-Revision", "9");
+                            FakeNode.events(change.formatted(9)).to(exchange);
+                        });
+                KeyWatch watch = client(node).keys().watch("a")) {
+            var events = watch.iterator();
+            assertEquals(new WatchEvent.Changed(4, List.of()), events.next());
+            assertEquals(new WatchEvent.Compacted(9), events.next());
+        }
+    }
+
+    @Test
     void aWeakEtagIsReadAsARevision() {
         try (var proxy = FakeNode.start(exchange -> {
             exchange.getResponseHeaders().set("ETag", "W/\"7\"");

@@ -63,10 +63,11 @@ export function acceptanceField({ cause, targets }) {
   if (cause === 'departures') return departuresField(targets);
   const unaccepted = (state) => targets?.items.filter((target) => target.state === state && target.protected && !target.covered_by) ?? [];
   // A target whose instances never confirm the value remains pending.
-  const names = unaccepted(unaccepted('untried').length ? 'untried' : 'pending').slice(0, ACCEPTED_MAX).map(({ name }) => name);
+  const names = unaccepted(cause === 'untried' && unaccepted('untried').length ? 'untried' : 'pending').slice(0, ACCEPTED_MAX).map(({ name }) => name);
   const tick = h('input', { type: 'checkbox' });
   return {
-    node: cause === 'untried' && names.length > 0 && h('label.tick', tick, h('span', `Accept that these targets get the change untried: ${names.join(', ')}`)),
+    node: [cause === 'restart' && h('p.notice.warn', 'No instance has started with this change. If you restart a canary instead, the roll-out resumes by itself.'),
+      ['untried', 'restart'].includes(cause) && names.length > 0 && h('label.tick', tick, h('span', `Accept that these targets get the change untried: ${names.join(', ')}`))],
     value: () => (tick.checked ? names.join(' ') : null),
   };
 }

@@ -16,7 +16,8 @@ const PENDING = { pending: true };
 
 /** @param reveal the key or folder that is chosen; the way to it opens */
 export function keyTree({ prefix, flat, signal, choose, go, reveal }) {
-  const root = { folder: prefix, depth: -1, children: [], open: true };
+  const newRoot = () => ({ folder: prefix, depth: -1, children: [], open: true });
+  let root = newRoot();
   const place = h('div.place', loading('keys'));
   let rows = [];
   const list = longList({
@@ -72,6 +73,7 @@ export function keyTree({ prefix, flat, signal, choose, go, reveal }) {
     folder.loading = true;
     try {
       const page = await get('/v1/kv', { prefix: folder.folder, delimiter: flat ? null : '/', keys_only: true, limit: PAGE, after: folder.next }, signal);
+      if (!folder.parent && folder !== root) return; // The tree is being loaded again.
       const nodes = page.items.map((item) => nodeOf(item, folder));
       folder.children.push(...nodes);
       folder.next = page.next;
@@ -181,8 +183,15 @@ export function keyTree({ prefix, flat, signal, choose, go, reveal }) {
       : empty('No keys yet', ['Create the first one here, or from a terminal: ', h('code', 'parley kv put greeting hello')]));
   }
 
+  /** Loads the tree again, and opens the way to the chosen row. */
+  function reload() {
+    reveal ??= rows[list.chosen]?.key ?? rows[list.chosen]?.folder;
+    root = newRoot();
+    more(root);
+  }
+
   more(root);
-  follow('/v1/watch', { prefix, keys_only: true }, { signal, told: ({ data }) => data.events?.forEach(changed) })
+  follow('/v1/watch', { prefix, keys_only: true }, { signal, told: ({ data }) => data.events?.forEach(changed), missed: reload })
     .catch(() => { /* the list is as it was loaded */ });
   return place;
 }

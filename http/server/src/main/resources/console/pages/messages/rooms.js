@@ -32,9 +32,10 @@ function room(name, signal, go) {
     seen.add(message.id);
     lines.add(message.at, message.user, message.text);
   };
+  const load = () => get(`${path}/messages`, { limit: 100 }, signal).then(({ messages }) => messages.forEach(add), (problem) => !signal.aborted && tell(problem));
   // The stream begins before the last messages are read, so that none is missed in between.
-  follow(`${path}/events`, {}, { signal, told: ({ data }) => add(data) }).catch(tell);
-  get(`${path}/messages`, { limit: 100 }, signal).then(({ messages }) => messages.forEach(add), (problem) => !signal.aborted && tell(problem));
+  follow(`${path}/events`, {}, { signal, told: ({ data }) => add(data), missed: load }).catch(tell);
+  load();
   const place = panel(name, lines.node, may('write', 'chat', name) && h('div.content',
     writer(`Write to ${name}`, (text) => write('POST', `${path}/messages`, { body: { text, ...(user.value && { user: user.value }) } }), field('Your name', user))));
   place.querySelector('header').append(h('div.end', button('All rooms', () => go({ name: null }))));

@@ -29,7 +29,7 @@ export function instancesTab({ place, service, params, go }) {
     const { items } = service.fleet;
     fill(summary, `${count(items.filter(({ state }) => state !== 'gone').length, 'instance')} connected, ${number(items.filter(runsOldConfiguration).length)} with an old configuration`);
     const words = search.value.toLowerCase().split(/\s+/);
-    const rows = items.filter(({ client, labels, profiles, state }) => words.every((word) => `${client} ${labels} ${profiles} ${state}`.toLowerCase().includes(word)))
+    const rows = items.filter(({ client, labels, profiles, state, reason = '' }) => words.every((word) => `${client} ${labels} ${profiles} ${state} ${reason}`.toLowerCase().includes(word)))
       .sort((a, b) => rankOf(a) - rankOf(b));
     if (!rows.length) {
       fill(result, items.length ? empty('Nothing found', 'No instance matches the search.')

@@ -1,13 +1,16 @@
 package dev.parley.spring;
 
 import dev.parley.client.PropertyLayers;
+import dev.parley.client.bind.UnbindableValue;
 import dev.parley.client.config.RejectionReasons;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -17,6 +20,7 @@ import org.springframework.core.env.PropertySource;
 /** Checks new layers against all consumers of their properties, and only then puts them into use. One thread at a time calls it. */
 final class BeanRefresher {
     private static final System.Logger LOG = System.getLogger(BeanRefresher.class.getName());
+    private static final int NAMES_SHOWN_MAX = 5;
 
     private final ConfigurableApplicationContext context;
     private final LayerSources sources;
@@ -25,14 +29,23 @@ final class BeanRefresher {
     private final BindingRules rules;
     private final LoggerLevels loggers;
 
-    /** What Spring has used before it created any ordinary bean, for example to evaluate conditions. */
-    private final Set<ConfigurationPropertyName> fixedAtStart;
+    private final PendingRestart pending;
+    private final PropertyConsumer readBeforeBeans;
+    private final PropertyConsumer readByBeans;
 
-    BeanRefresher(ConfigurableApplicationContext context, LayerSources sources, RejectionReasons reasons) {
+    private final ValueInjection.Altered altered = new ValueInjection.Altered();
+
+    BeanRefresher(
+            ConfigurableApplicationContext context,
+            LayerSources sources,
+            PendingRestart pending,
+            RejectionReasons reasons) {
         this.context = context;
         this.sources = sources;
+        this.pending = pending;
         this.reasons = reasons;
-        fixedAtStart = sources.earlyReads();
+        readBeforeBeans = sources.reads().beginBeans();
+        readByBeans = sources.reads().byBeans();
         records = context.getBean(LiveRecords.class);
         rules = new BindingRules(context);
         loggers = new LoggerLevels(context, rules);
@@ -52,16 +65,18 @@ final class BeanRefresher {
                 affectedBy(all).stream()
                         .filter(consumer -> !consumer.isExpression(all.after()))
                         .toList());
+        sources.secrets().add(all.after());
         if (layers.equals(sources.get())) {
             return;
         }
         EnvironmentDiff diff = diff(sources.get(), layers);
-        if (!fixed(diff).isEmpty()) {
+        List<ConfigurationPropertyName> used = readBeforeBeans.affectedBy(diff);
+        if (!used.isEmpty()) {
             throw new IllegalStateException(
-                    "the configuration was rejected after Spring had used its values of " + fixed(diff));
+                    "the configuration was rejected after Spring had used its values of " + used);
         }
         sources.set(layers);
-        loggers.refresh(diff);
+        loggers.apply(diff);
     }
 
     /** @throws RuntimeException if the layers are rejected; the service then has its previous values */
@@ -70,49 +85,70 @@ final class BeanRefresher {
         EnvironmentDiff diff = diff(previous, layers);
         List<PropertyConsumer> consumers = affectedBy(diff);
         check(diff, consumers);
+        sources.secrets().add(diff.after());
         sources.set(layers);
         if (diff.names().isEmpty()) {
             return;
         }
-        Set<ConfigurationPropertyName> needRestart = new TreeSet<>(fixed(diff));
+        var undo = new UndoLog();
+        undo.add(() -> announce(diff));
         try {
-            consumers.forEach(consumer -> needRestart.addAll(consumer.refresh(diff)));
+            refresh(diff, consumers, undo);
             announce(diff);
         } catch (RuntimeException | Error failure) {
             sources.set(previous);
-            consumers.forEach(consumer -> revert(() -> consumer.refresh(diff.reversed())));
-            revert(() -> announce(diff));
-            throw failure;
+            undo.run(stuck -> LOG.log(Level.WARNING, "Cannot restore a previous value: " + reasons.of(stuck)));
+            var rejection = new UnbindableValue(abbreviate(diff.names()), reasons.of(failure));
+            rejection.initCause(failure);
+            throw rejection;
         }
+        Set<String> needRestart = pending.names();
         LOG.log(Level.INFO, "Applied a change of " + diff.names());
         if (!needRestart.isEmpty()) {
             LOG.log(Level.WARNING, "A restart is needed for the change of " + needRestart + " to take full effect");
         }
     }
 
+    private void refresh(EnvironmentDiff diff, List<PropertyConsumer> consumers, UndoLog undo) {
+        Map<PropertyConsumer, List<ConfigurationPropertyName>> stale = new HashMap<>();
+        consumers.forEach(consumer -> stale.put(consumer, consumer.refresh(diff, undo)));
+        stale.put(readBeforeBeans, readBeforeBeans.affectedBy(diff));
+        // A read that no consumer accounts for came from another annotation, or from a bean's own code.
+        Set<String> accounted = causes(diff, consumers);
+        stale.put(
+                readByBeans,
+                readByBeans.affectedBy(diff).stream()
+                        .filter(name -> diff.causesOf(name).noneMatch(accounted::contains))
+                        .toList());
+        pending.update(diff, stale, undo);
+    }
+
+    private static Set<String> causes(EnvironmentDiff diff, List<PropertyConsumer> consumers) {
+        return consumers.stream()
+                .flatMap(consumer -> consumer.affectedBy(diff).stream())
+                .flatMap(diff::causesOf)
+                .collect(Collectors.toSet());
+    }
+
+    private static String abbreviate(List<ConfigurationPropertyName> names) {
+        return names.stream()
+                .limit(NAMES_SHOWN_MAX)
+                .map(Object::toString)
+                .collect(Collectors.joining(", ", "", names.size() > NAMES_SHOWN_MAX ? " and others" : ""));
+    }
+
     private void check(EnvironmentDiff diff, List<PropertyConsumer> consumers) {
         var findings = new CheckFindings(reasons);
+        diff.after().unreadable().stream()
+                .filter(name -> causes(diff, consumers).contains(EnvironmentDiff.stem(name)))
+                .forEach(name ->
+                        findings.add(List.of(ConfigurationPropertyName.adapt(name, '.')), "cannot be decrypted"));
         consumers.forEach(consumer -> consumer.check(diff, findings));
         findings.throwIfAny();
     }
 
     private void announce(EnvironmentDiff diff) {
         context.publishEvent(new ConfigChangedEvent(Set.copyOf(diff.names())));
-    }
-
-    /** One step that fails must not keep the rejected values in the other beans. */
-    private void revert(Runnable step) {
-        try {
-            step.run();
-        } catch (RuntimeException failure) {
-            LOG.log(Level.WARNING, "Cannot restore a previous value: " + reasons.of(failure));
-        }
-    }
-
-    private List<ConfigurationPropertyName> fixed(EnvironmentDiff diff) {
-        return diff.names().stream()
-                .filter(name -> fixedAtStart.contains(name) && !LoggerLevels.PREFIX.isAncestorOf(name))
-                .toList();
     }
 
     /** Looks at the beans anew each time, because the exact class of some is known only once they exist. */
@@ -122,7 +158,7 @@ final class BeanRefresher {
             try {
                 bean.annotation(ConfigurationProperties.class)
                         .ifPresent(annotation -> consumers.add(new PropertiesBean(bean, annotation, rules, records)));
-                consumers.addAll(ValueInjection.of(bean));
+                consumers.addAll(ValueInjection.of(bean, altered));
                 consumers.addAll(ScheduledMethod.of(bean));
             } catch (IllegalStateException | NoClassDefFoundError incomplete) {
                 // The class needs a library that is missing, so Spring cannot inject values into it either.
@@ -138,15 +174,15 @@ final class BeanRefresher {
     }
 
     private EnvironmentSnapshot snapshot(PropertyLayers layers) {
-        List<PropertySource<?>> all = sources.with(layers);
+        List<PropertySource<?>> files = new ArrayList<>();
         // Placeholders can also refer to files that only a configurer knows.
         for (var configurer : context.getBeansOfType(PropertySourcesPlaceholderConfigurer.class, false, false)
                 .values()) {
             Optional.ofNullable(configurer
                             .getAppliedPropertySources()
                             .get(PropertySourcesPlaceholderConfigurer.LOCAL_PROPERTIES_PROPERTY_SOURCE_NAME))
-                    .ifPresent(all::add);
+                    .ifPresent(files::add);
         }
-        return new EnvironmentSnapshot(all);
+        return sources.snapshot(layers, files, decrypted -> reasons.protect(Set.of(decrypted)));
     }
 }

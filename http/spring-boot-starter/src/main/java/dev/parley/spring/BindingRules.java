@@ -31,11 +31,17 @@ import org.springframework.validation.beanvalidation.LocalValidatorFactoryBean;
 /** The converters and validators with which Spring Boot binds properties classes. Boot's own binder can read only the running environment. */
 final class BindingRules {
     private final ConfigurableApplicationContext context;
+    private final BindingHistory history;
     private final SingletonSupplier<SmartValidator> constraints;
 
     BindingRules(ConfigurableApplicationContext context) {
         this.context = context;
+        history = context.getBean(BindingHistory.class);
         constraints = SingletonSupplier.of(() -> JakartaValidation.create(context));
+    }
+
+    BindingHistory history() {
+        return history;
     }
 
     Binder binder(EnvironmentSnapshot values) {
@@ -76,6 +82,7 @@ final class BindingRules {
         handler = new ValidationBindHandler(handler, validators(bean).toArray(Validator[]::new));
         for (var advisor : context.getBeanProvider(ConfigurationPropertiesBindHandlerAdvisor.class)
                 .orderedStream()
+                .filter(advisor -> advisor != history)
                 .toList()) {
             handler = advisor.apply(handler);
         }

@@ -5,7 +5,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 
 /**
  * Is published after a change has reached the environment and the beans. If a synchronous listener throws, the change is rejected: the
- * previous values come back, with another event.
+ * previous values come back, with another event. A listener that puts a value into use says so with {@link PendingRestart#markApplied}.
  *
  * @param names of the properties that were added, changed or removed
  */

@@ -15,6 +15,7 @@ import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.Aware;
 import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -38,6 +39,7 @@ record DefinedBean(ConfigurableListableBeanFactory factory, String name, Class<?
     private static final List<String> INJECTIONS = List.of(
             Autowired.class.getName(), Value.class.getName(), "jakarta.inject.Inject", "jakarta.annotation.Resource");
     private static final List<String> INITIALIZERS = List.of("jakarta.annotation.PostConstruct", Bean.class.getName());
+    private static final List<String> LASTING_SCOPES = List.of("application", "refresh");
 
     /** Creates none of the beans. */
     static List<DefinedBean> all(ConfigurableListableBeanFactory factory) {
@@ -66,13 +68,20 @@ record DefinedBean(ConfigurableListableBeanFactory factory, String name, Class<?
         return target == null ? bean : withoutProxies(target);
     }
 
-    /** Empty for a lazy bean that nobody has used yet, and for other scopes. Their next instance gets the current values anyway. */
+    /** Empty for a lazy bean that nobody has used yet, and for other scopes. */
     Optional<Object> instance() {
         if (factory.isCurrentlyInCreation(name)) {
             // Another thread may have read the previous values already, so this waits for the finished bean.
             factory.getBean(name);
         }
         return singleton(factory, name);
+    }
+
+    /** Whether instances that the starter cannot reach live on. Any other bean without an {@link #instance} gets the current values next time. */
+    boolean hasLastingCopies() {
+        return definition().isPrototype()
+                ? factory.getDependentBeans(name).length > 0
+                : LASTING_SCOPES.contains(String.valueOf(definition().getScope()));
     }
 
     BeanDefinition definition() {
@@ -126,6 +135,7 @@ record DefinedBean(ConfigurableListableBeanFactory factory, String name, Class<?
     /** Whether the bean has code that runs only once, and may derive something from its properties. */
     boolean hasInitializer() {
         return InitializingBean.class.isAssignableFrom(type)
+                || SmartInitializingSingleton.class.isAssignableFrom(type)
                 || definition().getInitMethodName() != null
                 || methods().stream().anyMatch(method -> isAnnotated(method, INITIALIZERS));
     }

@@ -1,8 +1,6 @@
 package dev.parley.spring;
 
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -32,7 +30,7 @@ record EnvironmentDiff(EnvironmentSnapshot before, EnvironmentSnapshot after, Li
     }
 
     /** Spring lists the variable {@code DB_MAX_SIZE} as {@code db.max.size}, although it also binds that variable to {@code db.max-size}. */
-    static List<ConfigurationPropertyName> spellings(String name) {
+    private static List<ConfigurationPropertyName> spellings(String name) {
         return List.of(
                 ConfigurationPropertyName.adapt(name, '.'),
                 ConfigurationPropertyName.adapt(name.replace('-', '.'), '.'));
@@ -40,12 +38,30 @@ record EnvironmentDiff(EnvironmentSnapshot before, EnvironmentSnapshot after, Li
 
     /** Returns the changed properties that the placeholders of a text refer to. */
     List<ConfigurationPropertyName> referencedBy(String text) {
-        Map<String, Object> previous = before.references(text);
-        Map<String, Object> next = after.references(text);
-        return Stream.concat(previous.keySet().stream(), next.keySet().stream())
-                .distinct()
-                .filter(name -> !Objects.equals(previous.get(name), next.get(name)))
-                .map(name -> ConfigurationPropertyName.adapt(name, '.'))
-                .toList();
+        return before.fingerprintOf(text).differingReferences(after.fingerprintOf(text));
+    }
+
+    /** Returns the stems of a property, and of the changed ones that it refers to. */
+    Stream<String> causesOf(ConfigurationPropertyName name) {
+        return Stream.concat(
+                        Stream.of(name), before.fingerprint(name).differingReferences(after.fingerprint(name)).stream())
+                .map(cause -> stem(cause.toString()));
+    }
+
+    /** Returns the stems of a name and of its ancestors. */
+    static Stream<String> stemsUpFrom(ConfigurationPropertyName name) {
+        return Stream.iterate(name, each -> !each.isEmpty(), ConfigurationPropertyName::getParent)
+                .map(each -> stem(each.toString()));
+    }
+
+    /** What all spellings of a name have in common. */
+    static String stem(String name) {
+        var stem = new StringBuilder(name.length());
+        for (int i = 0; i < name.length(); i++) {
+            if (Character.isLetterOrDigit(name.charAt(i))) {
+                stem.append(Character.toLowerCase(name.charAt(i)));
+            }
+        }
+        return stem.toString();
     }
 }

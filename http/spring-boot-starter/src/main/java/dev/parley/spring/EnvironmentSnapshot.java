@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -28,10 +29,52 @@ final class EnvironmentSnapshot {
     private final List<PropertySource<?>> sources;
     private final List<ConfigurationPropertySource> relaxed = new ArrayList<>();
 
-    /** @param sources strongest first */
-    EnvironmentSnapshot(List<PropertySource<?>> sources) {
+    private final Set<String> secrets;
+    private final Set<String> unreadable;
+
+    /**
+     * All that decides the effective value of a property or a text, for a comparison with another snapshot.
+     *
+     * @param text null if the property has no value
+     * @param rank of the source of a list's element. Spring takes a whole list from one source, so a list can change while each index keeps
+     *     its value
+     */
+    record Fingerprint(@Nullable String text, Map<String, Object> references, int rank) {
+        List<ConfigurationPropertyName> differingReferences(Fingerprint other) {
+            return Stream.concat(references.keySet().stream(), other.references.keySet().stream())
+                    .distinct()
+                    .filter(name -> !Objects.equals(references.get(name), other.references.get(name)))
+                    .map(name -> ConfigurationPropertyName.adapt(name, '.'))
+                    .toList();
+        }
+
+        Stream<String> texts() {
+            return Stream.concat(
+                    Stream.ofNullable(text), references.values().stream().map(Object::toString));
+        }
+
+        boolean isRandom() {
+            return texts().anyMatch(each -> each.contains("${random."));
+        }
+    }
+
+    /**
+     * @param sources strongest first
+     * @param unreadable the properties that a wrapper of their source could not decrypt
+     */
+    EnvironmentSnapshot(List<PropertySource<?>> sources, Set<String> secrets, Set<String> unreadable) {
         this.sources = sources;
+        this.secrets = secrets;
+        this.unreadable = unreadable;
         ConfigurationPropertySources.from(sources).forEach(relaxed::add);
+    }
+
+    Set<String> secrets() {
+        return secrets;
+    }
+
+    Set<String> unreadable() {
+        return unreadable;
     }
 
     Binder binder(List<ConversionService> conversions, Consumer<PropertyEditorRegistry> editors) {
@@ -45,7 +88,7 @@ final class EnvironmentSnapshot {
     }
 
     /** Returns the properties that a text refers to, directly or indirectly. Random values are left out, because they always differ. */
-    Map<String, Object> references(String text) {
+    private Map<String, Object> references(String text) {
         Map<String, Object> references = new HashMap<>();
         try {
             new PropertySourcesPropertyResolver(asSources(
@@ -58,9 +101,7 @@ final class EnvironmentSnapshot {
     }
 
     boolean hasExpression(String text) {
-        return text.contains("#{")
-                || references(text).values().stream()
-                        .anyMatch(value -> value.toString().contains("#{"));
+        return fingerprintOf(text).texts().anyMatch(each -> each.contains("#{") && !secrets.contains(each));
     }
 
     Stream<ConfigurationPropertyName> names() {
@@ -69,19 +110,22 @@ final class EnvironmentSnapshot {
                         source instanceof IterableConfigurationPropertySource names ? names.stream() : Stream.empty());
     }
 
-    /** Returns all that decides the effective value of a property, for a comparison with another snapshot. */
-    List<Object> fingerprint(ConfigurationPropertyName name) {
+    Fingerprint fingerprintOf(String text) {
+        return new Fingerprint(text, references(text), 0);
+    }
+
+    Fingerprint fingerprint(ConfigurationPropertyName name) {
         for (int rank = 0; rank < relaxed.size(); rank++) {
             ConfigurationProperty property = relaxed.get(rank).getConfigurationProperty(name);
             if (property != null) {
                 String text = property.getValue().toString();
-                // Spring takes a whole list from one source, so a list can change while each index keeps its value.
+
                 boolean isInList =
                         IntStream.range(0, name.getNumberOfElements()).anyMatch(name::isNumericIndex);
-                return List.of(text, text.contains("${") ? references(text) : Map.of(), isInList ? rank : 0);
+                return new Fingerprint(text, text.contains("${") ? references(text) : Map.of(), isInList ? rank : 0);
             }
         }
-        return List.of();
+        return new Fingerprint(null, Map.of(), 0);
     }
 
     /** As in Spring Boot's environment, only a name in the canonical form finds other spellings. */

@@ -5,10 +5,13 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanUtils;
 import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -28,8 +31,8 @@ final class JavaBeanCopier {
 
     /** Returns the changed properties that could not be copied. */
     static List<ConfigurationPropertyName> copy(
-            Object fresh, Object running, ConfigurationPropertyName prefix, EnvironmentDiff diff) {
-        List<ConfigurationPropertyName> left = new ArrayList<>(diff.atOrBelow(prefix));
+            Object fresh, Object running, ConfigurationPropertyName prefix, EnvironmentDiff diff, UndoLog undo) {
+        List<ConfigurationPropertyName> left = new ArrayList<>(BoundNames.of(fresh.getClass(), prefix, diff));
         var source = new BeanWrapperImpl(fresh);
         var target = new BeanWrapperImpl(running);
         for (PropertyDescriptor property : source.getPropertyDescriptors()) {
@@ -40,7 +43,7 @@ final class JavaBeanCopier {
             }
             Object next = source.getPropertyValue(property.getName());
             Object current = target.getPropertyValue(property.getName());
-            if (copyNested(next, current, name, diff) || replace(source, target, property.getName())) {
+            if (copyNested(next, current, name, diff, undo) || replace(source, target, property.getName(), undo)) {
                 left.removeAll(Set.copyOf(changed));
             }
         }
@@ -49,7 +52,11 @@ final class JavaBeanCopier {
 
     /** Updates a nested JavaBean in place, because other beans may hold a reference to it. Returns false for any other value. */
     private static boolean copyNested(
-            @Nullable Object next, @Nullable Object current, ConfigurationPropertyName name, EnvironmentDiff diff) {
+            @Nullable Object next,
+            @Nullable Object current,
+            ConfigurationPropertyName name,
+            EnvironmentDiff diff,
+            UndoLog undo) {
         if (next == null
                 || current == null
                 || next.getClass() != current.getClass()
@@ -58,16 +65,33 @@ final class JavaBeanCopier {
         }
         return !(next instanceof Record)
                 && !isContainer(next)
-                && copy(next, current, name, diff).isEmpty();
+                && !next.getClass().isArray()
+                && !(next instanceof Optional)
+                && copy(next, current, name, diff, undo).isEmpty();
     }
 
     private static boolean isContainer(@Nullable Object value) {
         return value instanceof Map || value instanceof Collection;
     }
 
-    private static boolean replace(BeanWrapperImpl source, BeanWrapperImpl target, String property) {
+    private static boolean replace(BeanWrapperImpl source, BeanWrapperImpl target, String property, UndoLog undo) {
         if (target.isWritableProperty(property)) {
-            target.setPropertyValue(property, source.getPropertyValue(property));
+            Object next = source.getPropertyValue(property);
+            if (next != null && BeanUtils.isSimpleValueType(next.getClass())) {
+                // Accessors that transform a value, for example by appending to it, would do so twice.
+                source.setPropertyValue(property, next);
+                if (!next.equals(source.getPropertyValue(property))) {
+                    return false;
+                }
+            }
+            Object previous = target.getPropertyValue(property);
+            // A setter may refill the collection that its getter has returned.
+            Object saved = previous instanceof Map<?, ?> map
+                    ? new LinkedHashMap<>(map)
+                    : previous instanceof Collection<?> elements ? new ArrayList<>(elements) : previous;
+            undo.add(() -> target.setPropertyValue(
+                    property, target.getPropertyValue(property) == previous ? saved : previous));
+            target.setPropertyValue(property, next);
             return true;
         }
         // A collection without a setter is replaced too, because refilling it would break the threads that read it.
@@ -78,8 +102,7 @@ final class JavaBeanCopier {
             return false;
         }
         ReflectionUtils.makeAccessible(field);
-        ReflectionUtils.setField(
-                field, target.getWrappedInstance(), ReflectionUtils.getField(field, source.getWrappedInstance()));
+        undo.setField(field, target.getWrappedInstance(), ReflectionUtils.getField(field, source.getWrappedInstance()));
         return true;
     }
 }

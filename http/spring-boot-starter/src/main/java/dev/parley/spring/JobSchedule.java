@@ -65,7 +65,7 @@ sealed interface JobSchedule {
             return isEarly ? next : previous;
         }
 
-        private Instant next(Instant after) {
+        Instant next(Instant after) {
             ZonedDateTime next = expression.next(after.atZone(zone));
             return next == null ? Instant.MAX : next.toInstant();
         }

@@ -8,13 +8,13 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.env.OriginTrackedMapPropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -32,7 +32,7 @@ final class LayerSources {
 
     private static final String NAME_PREFIX = "parley:";
     private static final String SHARED = "application";
-    private static final int SECRETS_MAX = 10_000;
+
     private static final Pattern VARIABLE = Pattern.compile("[A-Z][A-Z0-9_]*");
 
     /** Spring Boot recognises a source of variables by this suffix. */
@@ -40,9 +40,12 @@ final class LayerSources {
 
     private final ConfigurableEnvironment environment;
     private final Set<String> sourceNames = new HashSet<>();
-    private final Set<String> earlyReads = ConcurrentHashMap.newKeySet();
-    private final Set<String> secrets = ConcurrentHashMap.newKeySet();
-    private volatile boolean recordsReads = true;
+    private final StartReads reads = new StartReads();
+    private final KnownSecrets secrets = new KnownSecrets();
+
+    /** What the sources show to the one thread that is reading other layers through a wrapper. */
+    private final ThreadLocal<Contents> preview = new ThreadLocal<>();
+
     private volatile Contents contents = Contents.of(NONE);
 
     private record Contents(PropertyLayers layers, Map<String, Map<String, Object>> bySource) {
@@ -99,7 +102,7 @@ final class LayerSources {
         return new AbstractMap<>() {
             @Override
             public Set<Entry<String, Object>> entrySet() {
-                return contents.values(source).entrySet();
+                return visible().values(source).entrySet();
             }
         };
     }
@@ -108,42 +111,106 @@ final class LayerSources {
         return contents.layers();
     }
 
+    StartReads reads() {
+        return reads;
+    }
+
+    KnownSecrets secrets() {
+        return secrets;
+    }
+
     void set(PropertyLayers layers) {
-        layers.secrets().stream()
-                .filter(secret -> !secret.isEmpty() && secrets.size() < SECRETS_MAX)
-                .forEach(secrets::add);
+        Contents previous = contents;
         contents = Contents.of(layers);
-    }
-
-    /** Earlier secrets count too, because a bean that needs a restart still has them. Beyond the limit, every text counts as secret. */
-    boolean containsSecret(String text) {
-        return secrets.size() >= SECRETS_MAX || secrets.stream().anyMatch(text::contains);
-    }
-
-    /** Returns the environment's sources as they would be with these layers. */
-    List<PropertySource<?>> with(PropertyLayers layers) {
-        Contents candidate = Contents.of(layers);
-        List<PropertySource<?>> sources = new ArrayList<>();
-        for (PropertySource<?> source : environment.getPropertySources()) {
-            String name = source.getName();
-            if (sourceNames.contains(name)) {
-                sources.add(
-                        name.endsWith(VARIABLES_SUFFIX)
-                                ? new SystemEnvironmentPropertySource(name, candidate.values(name))
-                                : new OriginTrackedMapPropertySource(name, candidate.values(name), true));
-            } else if (!ConfigurationPropertySources.isAttachedConfigurationPropertySource(source)) {
-                sources.add(source);
+        MutablePropertySources sources = environment.getPropertySources();
+        for (String name : sourceNames) {
+            // Spring Boot caches the values of variables for as long as their source is the same object.
+            if (sources.get(name) instanceof SystemEnvironmentPropertySource variables
+                    && !previous.values(name).equals(contents.values(name))) {
+                sources.replace(name, new Variables(variables));
             }
         }
-        return sources;
     }
 
-    /** Returns the names that were looked up before the first call of this method, including those without a value. */
-    Set<ConfigurationPropertyName> earlyReads() {
-        recordsReads = false;
-        return earlyReads.stream()
-                .flatMap(name -> EnvironmentDiff.spellings(name).stream())
-                .collect(Collectors.toSet());
+    private Contents visible() {
+        return Objects.requireNonNullElse(preview.get(), contents);
+    }
+
+    /**
+     * Returns the environment as it would be with these layers. A library such as Jasypt wraps each source to decrypt its values, so the layers
+     * are read through whatever stands in their place.
+     *
+     * @param fallbacks rank below the environment's sources
+     * @param onDecrypted gets each value that a wrapper has changed
+     */
+    EnvironmentSnapshot snapshot(
+            PropertyLayers layers, List<PropertySource<?>> fallbacks, Consumer<String> onDecrypted) {
+        List<PropertySource<?>> sources = new ArrayList<>();
+
+        Set<String> unreadable = new HashSet<>();
+        preview.set(Contents.of(layers));
+        try {
+            for (PropertySource<?> source : environment.getPropertySources()) {
+                if (sourceNames.contains(source.getName())) {
+                    sources.add(copy(source, unreadable, onDecrypted));
+                } else if (!ConfigurationPropertySources.isAttachedConfigurationPropertySource(source)) {
+                    sources.add(source);
+                }
+            }
+        } finally {
+            preview.remove();
+        }
+        sources.addAll(fallbacks);
+        return new EnvironmentSnapshot(sources, layers.secrets(), unreadable);
+    }
+
+    private PropertySource<?> copy(PropertySource<?> source, Set<String> unreadable, Consumer<String> onDecrypted) {
+        String name = source.getName();
+        Map<String, Object> values = read(name, source::getProperty, unreadable);
+        Map<String, Object> stored = visible().values(name);
+        values.forEach((property, value) -> {
+            if (!value.equals(stored.get(property))) {
+                onDecrypted.accept(value.toString());
+            }
+        });
+        return source instanceof SystemEnvironmentPropertySource variables
+                ? new Variables(
+                        read(name, variables.getSource()::get, unreadable),
+                        new SystemEnvironmentPropertySource(name, values))
+                : new OriginTrackedMapPropertySource(name, values, true);
+    }
+
+    private Map<String, Object> read(
+            String source, Function<String, @Nullable Object> wrapper, Set<String> unreadable) {
+        Map<String, Object> values = new LinkedHashMap<>(visible().values(source));
+        values.replaceAll((name, stored) -> {
+            try {
+                return Objects.requireNonNullElse(wrapper.apply(name), stored);
+            } catch (RuntimeException failure) {
+                unreadable.add(name);
+                return stored;
+            }
+        });
+        return values;
+    }
+
+    /** Spring Boot binds variables from their map, and asks the source only for names that are not canonical. */
+    private static final class Variables extends SystemEnvironmentPropertySource {
+        private final PropertySource<?> delegate;
+
+        Variables(SystemEnvironmentPropertySource original) {
+            this(original.getSource(), original instanceof Variables renewed ? renewed.delegate : original);
+        }
+
+        Variables(Map<String, Object> values, PropertySource<?> delegate) {
+            super(delegate.getName(), values);
+            this.delegate = delegate;
+        }
+
+        @Override
+        public @Nullable Object getProperty(String property) {
+            return delegate.getProperty(property);
+        }
     }
 
     private final class LayerView extends EnumerablePropertySource<LayerSources> {
@@ -153,7 +220,7 @@ final class LayerSources {
 
         @Override
         public String[] getPropertyNames() {
-            return contents.values(getName()).keySet().toArray(String[]::new);
+            return visible().values(getName()).keySet().toArray(String[]::new);
         }
 
         @Override
@@ -163,10 +230,10 @@ final class LayerSources {
 
         @Override
         public @Nullable Object getProperty(String property) {
-            if (recordsReads) {
-                earlyReads.add(property);
+            if (preview.get() == null) {
+                reads.add(property);
             }
-            return contents.values(getName()).get(property);
+            return visible().values(getName()).get(property);
         }
     }
 }

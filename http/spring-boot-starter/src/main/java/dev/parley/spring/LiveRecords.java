@@ -27,8 +27,8 @@ final class LiveRecords {
         return () -> type.cast(newest.getOrDefault(name, original.getBeanInstance()));
     }
 
-    void replace(String name, Object copy) {
-        newest.put(name, copy);
+    void replace(String name, Object copy, UndoLog undo) {
+        undo.put(newest, name, copy);
     }
 
     /** Whether no other bean holds the original, whose values never change. */

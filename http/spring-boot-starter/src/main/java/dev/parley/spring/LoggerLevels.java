@@ -45,7 +45,13 @@ final class LoggerLevels implements PropertyConsumer {
     }
 
     @Override
-    public List<ConfigurationPropertyName> refresh(EnvironmentDiff diff) {
+    public List<ConfigurationPropertyName> refresh(EnvironmentDiff diff, UndoLog undo) {
+        undo.add(() -> apply(diff.reversed()));
+        apply(diff);
+        return List.of();
+    }
+
+    void apply(EnvironmentDiff diff) {
         LoggingSystem logging =
                 context.getBean(LoggingApplicationListener.LOGGING_SYSTEM_BEAN_NAME, LoggingSystem.class);
         Map<String, LogLevel> previous = levels(diff.before());
@@ -65,7 +71,6 @@ final class LoggerLevels implements PropertyConsumer {
             boolean needsLevel = original == null && removed.equals(LoggingSystem.ROOT_LOGGER_NAME);
             logging.setLogLevel(removed, needsLevel ? LogLevel.INFO : original);
         }
-        return List.of();
     }
 
     /** Returns the level of each logger, with groups replaced by their members. */

@@ -4,6 +4,7 @@ import dev.parley.client.InMemoryParley;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.PropertyLayers;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,9 @@ import org.springframework.core.env.ConfigurableEnvironment;
 final class ParleyBootstrap implements ApplicationListener<ApplicationEvent>, Ordered {
     private static final System.Logger LOG = System.getLogger(ParleyBootstrap.class.getName());
 
+    /** How long callers get to learn that an address has been withdrawn, before its port closes. */
+    private static final Duration WITHDRAWAL_DELAY = Duration.ofSeconds(1);
+
     private volatile @Nullable Connection connection;
     private volatile @Nullable ConfigurableApplicationContext context;
 
@@ -40,6 +44,7 @@ final class ParleyBootstrap implements ApplicationListener<ApplicationEvent>, Or
             ParleyClient client,
             Optional<InMemoryParley> inMemory,
             LayerSources sources,
+            PendingRestart pending,
             Optional<ServiceBinding> binding) {}
 
     /** Comes after Spring Boot has loaded the service's files, and before it configures the logging. */
@@ -74,10 +79,13 @@ final class ParleyBootstrap implements ApplicationListener<ApplicationEvent>, Or
         Optional<InMemoryParley> inMemory =
                 settings.isInMemory() ? Optional.of(new InMemoryParley()) : Optional.empty();
         ParleyClient client = inMemory.map(InMemoryParley::client).orElseGet(() -> ParleyClient.of(settings.client()));
-        Optional<ServiceBinding> binding =
-                binds ? Optional.of(new ServiceBinding(settings.select(client), sources)) : Optional.empty();
-        connection = new Connection(application, client, inMemory, sources, binding);
-        binding.ifPresent(service -> service.open(ParleyImport.isOptional(environment)));
+        var pending = new PendingRestart();
+        Optional<ServiceBinding> binding = binds
+                ? Optional.of(new ServiceBinding(
+                        settings.select(client), sources, pending, ParleyImport.isOptional(environment)))
+                : Optional.empty();
+        connection = new Connection(application, client, inMemory, sources, pending, binding);
+        binding.ifPresent(ServiceBinding::open);
     }
 
     private void follow(Connection current, ApplicationEvent event) {
@@ -90,9 +98,21 @@ final class ParleyBootstrap implements ApplicationListener<ApplicationEvent>, Or
             current.binding().ifPresent(ServiceBinding::ready);
         } else if (event instanceof ContextClosedEvent) {
             current.binding().ifPresent(ServiceBinding::close);
+            withdraw(current);
         } else if (event instanceof ApplicationFailedEvent failed) {
             current.binding().ifPresent(binding -> binding.failed(failed.getException()));
             current.client().close();
+        }
+    }
+
+    /** Runs before the web server and the beans stop. The client stays open for the requests that are draining. */
+    private static void withdraw(Connection current) {
+        if (current.client().stopTasks() && current.inMemory().isEmpty()) {
+            try {
+                Thread.sleep(WITHDRAWAL_DELAY.toMillis());
+            } catch (InterruptedException interrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 
@@ -100,6 +120,8 @@ final class ParleyBootstrap implements ApplicationListener<ApplicationEvent>, Or
         ConfigurableListableBeanFactory factory = context.getBeanFactory();
         factory.registerSingleton(Connection.class.getName(), current);
         factory.registerSingleton(LiveRecords.class.getName(), new LiveRecords(factory));
+        factory.registerSingleton(BindingHistory.class.getName(), new BindingHistory());
+        factory.registerSingleton(PendingRestart.class.getName(), current.pending());
         current.inMemory().ifPresent(cluster -> factory.registerSingleton("inMemoryParley", cluster));
         new AnnotatedBeanDefinitionReader((BeanDefinitionRegistry) factory, context.getEnvironment())
                 .registerBean(StarterBeans.class, StarterBeans.class.getName());

@@ -17,5 +17,5 @@ interface PropertyConsumer {
     void check(EnvironmentDiff diff, CheckFindings findings);
 
     /** Puts checked values into use, and returns the properties that need a restart. */
-    List<ConfigurationPropertyName> refresh(EnvironmentDiff diff);
+    List<ConfigurationPropertyName> refresh(EnvironmentDiff diff, UndoLog undo);
 }

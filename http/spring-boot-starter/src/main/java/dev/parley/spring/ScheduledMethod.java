@@ -41,8 +41,7 @@ record ScheduledMethod(DefinedBean bean, Method method, Scheduled annotation) im
         try {
             JobSchedule schedule = JobSchedule.of(
                     annotation,
-                    text -> Objects.toString(
-                            ValueInjection.evaluate(diff.after().resolve(text), bean.factory()), ""));
+                    text -> Objects.toString(SecretSafeExpressions.evaluate(text, diff.after(), bean.factory()), ""));
             if (AnnotatedElementUtils.hasAnnotation(method, RunOnce.class)) {
                 schedule.requireShareable();
             }
@@ -54,7 +53,7 @@ record ScheduledMethod(DefinedBean bean, Method method, Scheduled annotation) im
     }
 
     @Override
-    public List<ConfigurationPropertyName> refresh(EnvironmentDiff diff) {
+    public List<ConfigurationPropertyName> refresh(EnvironmentDiff diff, UndoLog undo) {
         return affectedBy(diff);
     }
 }

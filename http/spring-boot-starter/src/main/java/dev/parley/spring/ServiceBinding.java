@@ -8,197 +8,234 @@ import dev.parley.client.bind.UnbindableValue;
 import dev.parley.client.config.RejectionReasons;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
  * Connects a binding of the Java client to the life of a Spring application.
  *
  * <p>A binding reports and caches a value as soon as its callback returns, but only a finished start proves the first value. The binding is
- * therefore opened on a thread of its own, whose callback hands an {@link Offer} to the starting thread and waits for the verdict. After a
+ * therefore opened on a thread of its own, whose callback offers the values to the starting thread and waits for the verdict. After a
  * refusal, the client offers the stable or the cached values in the same way. Once the service has started, the callback refreshes the beans.
+ *
+ * <pre>
+ *   Connecting --&gt; Offered --&gt; Starting --&gt; Running      Any state can turn into Failed.
+ *                   ^   |
+ *                  Refused
+ * </pre>
  */
 final class ServiceBinding {
     private static final System.Logger LOG = System.getLogger(ServiceBinding.class.getName());
     private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
     private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration FOREVER = Duration.ofDays(36_500);
 
-    private final AppClient application;
-    private final LayerSources sources;
-    private final RejectionReasons reasons = new RejectionReasons();
+    private sealed interface State {}
 
-    /** The last element throws if the client has nothing more to offer. */
-    private final BlockingQueue<Supplier<Offer>> offers = new LinkedBlockingQueue<>();
+    private record Connecting() implements State {}
 
-    private final CompletableFuture<Service> started = new CompletableFuture<>();
-    private final CompletableFuture<Boolean> ready = new CompletableFuture<>();
-    private final CompletableFuture<Optional<ConfigBinding<PropertyLayers>>> opened = new CompletableFuture<>();
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private record Offered(PropertyLayers layers) implements State {}
 
-    // These two fields belong to the starting thread.
-    private Offer offer = new Offer(LayerSources.NONE);
-    private @Nullable Service service;
+    private record Refused(UnbindableValue reason) implements State {}
 
-    /** @param refusal fails if the layers are refused, and otherwise never completes */
-    private record Offer(PropertyLayers layers, CompletableFuture<Void> refusal) {
-        Offer(PropertyLayers layers) {
-            this(layers, new CompletableFuture<>());
-        }
+    private record Starting(Service service) implements State {}
+
+    /** @param binding empty until the client has returned it, which an optional import may have to wait long for */
+    private record Running(Service service, Phase phase, Optional<ConfigBinding<PropertyLayers>> binding)
+            implements State {}
+
+    /** @param reason is thrown to the thread that is waiting for the other one */
+    private record Failed(RuntimeException reason) implements State {}
+
+    private enum Phase {
+        CALLING_RUNNERS,
+        READY,
+        CLOSED
     }
 
     private record Service(ConfigurableApplicationContext context, BeanRefresher refresher) {}
 
-    ServiceBinding(AppClient application, LayerSources sources) {
+    private final AppClient application;
+    private final LayerSources sources;
+    private final PendingRestart pending;
+    private final RejectionReasons reasons = new RejectionReasons();
+    private final Thread opener;
+
+    /** Changes under this object's lock, which is never held while the service's code runs. */
+    private volatile State state = new Connecting();
+
+    /** @param isOptional whether the service may start without values during an outage */
+    ServiceBinding(AppClient application, LayerSources sources, PendingRestart pending, boolean isOptional) {
         this.application = application;
         this.sources = sources;
+        this.pending = pending;
+        opener = new Thread(() -> bindAtStart(isOptional), "parley-spring-start");
+        opener.setDaemon(true);
     }
 
-    /**
-     * Waits for the first values, and puts them into the environment.
-     *
-     * @param isOptional whether the service may start without values during an outage
-     */
-    void open(boolean isOptional) {
-        Thread thread = new Thread(() -> bind(isOptional), "parley-spring-start");
-        thread.setDaemon(true);
-        thread.start();
-        offer = nextOffer();
-        sources.set(offer.layers());
+    /** Waits for the first values, and puts them into the environment. */
+    void open() {
+        opener.start();
+        sources.set(await(Offered.class).layers());
     }
 
     /** Replaces the first values if the beans could not use them, and throws if there are no usable ones. */
     void beforeFirstBean(ConfigurableApplicationContext context) {
-        var refresher = new BeanRefresher(context, sources, reasons);
-        while (service == null) {
+        var refresher = new BeanRefresher(context, sources, pending, reasons);
+        while (!(state instanceof Starting)) {
+            PropertyLayers layers = await(Offered.class).layers();
             try {
-                refresher.startWith(offer.layers());
-                service = new Service(context, refresher);
+                refresher.startWith(layers);
+                enter(new Starting(new Service(context, refresher)));
             } catch (UnbindableValue refusal) {
-                offer.refusal().completeExceptionally(refusal);
-                offer = nextOffer();
+                enter(new Refused(refusal));
             }
         }
     }
 
     void started() {
-        started.complete(Objects.requireNonNull(service));
-        awaitOpened();
+        sources.reads().end();
+        if (state instanceof Starting starting) {
+            enter(new Running(starting.service(), Phase.CALLING_RUNNERS, Optional.empty()));
+            awaitOpener();
+        }
     }
 
     void ready() {
-        ready.complete(true);
+        advance(Phase.READY);
     }
 
-    /** Rejects the values of unfinished roll-outs, and waits for that report, because the JVM is about to end. */
+    /** Rejects the values, and waits for that report, because the JVM is about to end. */
     void failed(Throwable failure) {
         String reason = "the service failed to start: " + new CheckFindings(reasons).explain(failure);
-        started.completeExceptionally(new UnbindableValue("", reason));
-        awaitOpened().ifPresent(binding -> binding.reject(reason));
-        close();
+        advance(Phase.CLOSED).ifPresent(binding -> binding.rejectStart(reason));
+        enter(new Failed(new UnbindableValue("", reason)));
+        awaitOpener();
     }
 
     void close() {
-        closed.countDown();
-        opened.thenAccept(binding -> binding.ifPresent(ConfigBinding::close));
-        ready.complete(false);
+        advance(Phase.CLOSED).ifPresent(ConfigBinding::close);
     }
 
-    private Optional<ConfigBinding<PropertyLayers>> awaitOpened() {
-        boolean isStartingWithoutValues = offer.layers() == LayerSources.NONE;
-        long millis = isStartingWithoutValues ? 0 : REPORT_TIMEOUT.toMillis();
-        return opened.copy()
-                .completeOnTimeout(Optional.empty(), millis, TimeUnit.MILLISECONDS)
-                .join();
-    }
-
-    private Offer nextOffer() {
+    private void awaitOpener() {
         try {
-            return offers.take().get();
+            if (sources.get() != LayerSources.NONE) {
+                opener.join(REPORT_TIMEOUT.toMillis());
+            }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while waiting for the configuration", interrupted);
         }
     }
 
-    private void bind(boolean isOptional) {
+    private void bindAtStart(boolean isOptional) {
         try {
-            opened.complete(Optional.of(application.bindLayers(this::apply, this::isHealthy)));
+            bind();
         } catch (RuntimeException | Error failure) {
             if (isOptional && failure instanceof ParleyException known && known.isUnavailable()) {
-                offers.add(() -> new Offer(LayerSources.NONE));
+                enter(new Offered(LayerSources.NONE));
                 bindLater(known);
+
             } else {
-                offers.add(() -> {
-                    throw new IllegalStateException(
-                            "Cannot start with the configuration from Parley: " + reasons.of(failure), failure);
-                });
+                enter(new Failed(new IllegalStateException(
+                        "Cannot start with the configuration from Parley: " + reasons.of(failure), failure)));
             }
-        } finally {
-            opened.complete(Optional.empty());
         }
     }
 
-    private void bindLater(RuntimeException outage) {
-        RuntimeException failure = outage;
-        try {
-            started.get();
-            do {
-                LOG.log(
-                        Level.WARNING,
-                        "Running without the optional configuration from Parley: " + reasons.of(failure));
-                try {
-                    opened.complete(Optional.of(application.bindLayers(this::apply, this::isHealthy)));
-                    return;
-                } catch (RuntimeException again) {
-                    failure = again;
-                }
-            } while (!closed.await(RETRY_DELAY.toMillis(), TimeUnit.MILLISECONDS));
-        } catch (ExecutionException failedStart) {
-            // Nobody needs the values any more.
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
+    private void bindLater(Throwable cause) {
+        Throwable failure = cause;
+        await(now -> now instanceof Running, FOREVER);
+        while (isOpen(state)) {
+            LOG.log(Level.WARNING, "Running without the optional configuration from Parley: " + reasons.of(failure));
+            try {
+                bind();
+                return;
+            } catch (RuntimeException again) {
+                failure = again;
+            }
+            await(now -> !isOpen(now), RETRY_DELAY);
         }
+    }
+
+    private void bind() {
+        ConfigBinding<PropertyLayers> binding = application.bindLayers(this::apply, this::isHealthy, pending::report);
+        synchronized (this) {
+            if (state instanceof Running running && isOpen(running)) {
+                enter(new Running(running.service(), running.phase(), Optional.of(binding)));
+                return;
+            }
+        }
+        binding.close();
     }
 
     private void apply(PropertyLayers layers) {
         reasons.protect(layers.secrets());
-        if (started.isDone()) {
-            join(started).refresher().apply(layers);
-        } else {
-            var next = new Offer(layers);
-            offers.add(() -> next);
-            join(CompletableFuture.anyOf(next.refusal(), started));
+        if (state instanceof Running running) {
+            running.service().refresher().apply(layers);
+            return;
         }
+        enter(new Offered(layers));
+        if (await(now -> now instanceof Refused || now instanceof Running, FOREVER) instanceof Refused refused) {
+            throw refused.reason();
+        }
+        await(Running.class);
     }
 
     private boolean isHealthy() {
-        ConfigurableApplicationContext context = join(started).context();
+        Running running = await(Running.class);
+        Optional<String> failure = ActuatorHealth.failure(running.service().context());
         // A service is OUT_OF_SERVICE until its runners have ended, which says nothing about the values.
-        if (!ready.isDone() && ActuatorHealth.failure(context).isPresent() && !ready.join()) {
-            return false;
+        if (failure.isPresent() && running.phase() == Phase.CALLING_RUNNERS) {
+            return isOpen(await(now -> now instanceof Running later && later.phase() != Phase.CALLING_RUNNERS, FOREVER))
+                    && isHealthy();
         }
-        Optional<String> failure = ActuatorHealth.failure(context);
         if (failure.isPresent()) {
             throw new UnbindableValue("", failure.get());
         }
         return true;
     }
 
-    private static <T> T join(CompletableFuture<T> future) {
+    private static boolean isOpen(State state) {
+        return state instanceof Running running && running.phase() != Phase.CLOSED;
+    }
+
+    /** Returns the binding of a service that was still open. */
+    private synchronized Optional<ConfigBinding<PropertyLayers>> advance(Phase phase) {
+        if (state instanceof Running running && isOpen(running)) {
+            enter(new Running(running.service(), phase, running.binding()));
+            return running.binding();
+        }
+        return Optional.empty();
+    }
+
+    private synchronized void enter(State next) {
+        if (!(state instanceof Failed)) {
+            state = next;
+            notifyAll();
+        }
+    }
+
+    private <S extends State> S await(Class<S> wanted) {
+        State reached = await(wanted::isInstance, FOREVER);
+        if (reached instanceof Failed failed) {
+            throw failed.reason();
+        }
+        return wanted.cast(reached);
+    }
+
+    /** Returns the state as soon as it is wanted or {@link Failed}, or after the timeout. */
+    private synchronized State await(Predicate<State> isWanted, Duration timeout) {
+        long deadline = System.nanoTime() + timeout.toNanos();
         try {
-            return future.join();
-        } catch (CompletionException wrapped) {
-            throw wrapped.getCause() instanceof RuntimeException cause ? cause : wrapped;
+            while (!isWanted.test(state) && !(state instanceof Failed) && deadline - System.nanoTime() > 0) {
+                TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+            }
+            return state;
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while waiting for the configuration", interrupted);
         }
     }
 }

@@ -4,6 +4,8 @@ import dev.parley.client.ParleyClient;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.BeanExpressionResolver;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DependencyDescriptor;
 import org.springframework.beans.factory.config.InstantiationAwareBeanPostProcessor;
@@ -15,6 +17,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Scope;
+import org.springframework.core.env.Environment;
 
 /** The beans that {@link ParleyBootstrap} adds to a service. */
 @Configuration(proxyBeanMethods = false)
@@ -38,6 +41,20 @@ final class StarterBeans {
     @SuppressWarnings("unchecked") // The injection point asks for exactly this type argument.
     static <T> LiveProperties<T> parleyLiveProperties(DependencyDescriptor point, LiveRecords records) {
         return records.follow((Class<T>) point.getResolvableType().getGeneric().toClass());
+    }
+
+    @Bean
+    static BeanFactoryPostProcessor parleySecretSafeExpressions() {
+        return factory -> {
+            BeanExpressionResolver expressions = factory.getBeanExpressionResolver();
+            if (expressions != null) {
+                factory.setBeanExpressionResolver(new SecretSafeExpressions(
+                        expressions,
+                        factory.getBean(ParleyBootstrap.Connection.class.getName(), ParleyBootstrap.Connection.class)
+                                .sources(),
+                        factory.getBean(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME, Environment.class)));
+            }
+        };
     }
 
     /**
@@ -65,7 +82,7 @@ final class StarterBeans {
         /** Masks secrets in the endpoints {@code env} and {@code configprops}, even if these show other values. */
         @Bean
         static SanitizingFunction parleySecretMask(ParleyBootstrap.Connection connection) {
-            return data -> connection.sources().containsSecret(String.valueOf(data.getValue()))
+            return data -> connection.sources().secrets().isRevealedBy(data.getKey(), String.valueOf(data.getValue()))
                     ? data.withSanitizedValue()
                     : data;
         }

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
@@ -271,15 +272,19 @@ class BeanRefresherTest {
 
     @Test
     void aListenerThatThrowsGetsThePreviousValuesBack() {
-        assertTrue(service.rejectionOf(Map.of("shop.page-size", 5000, "till.drawers", 3))
-                .contains("the pages are too large"));
+        assertTrue(service.rejectionOf(
+                        Map.of("shop.page-size", 5000, "till.drawers", 3, "db.pool.max-size", 9, "shop.floors", 2))
+                .contains("shop.page-size, till.drawers: the pages are too large"));
         // Closing the client stops its retries, which would apply the values again for a moment.
         service.bean(ParleyClient.class).close();
 
+        assertEquals("", service.property("shop.page-size"));
+        assertEquals(Set.of(), service.needRestart());
+        assertEquals(5, database.getPool().getMaxSize());
         assertEquals(List.of(10, 2), List.of(shop.pageSize, shop.till.get().drawers()));
         assertEquals(
                 List.of("shop.pageSize", "till"),
-                Stream.of("shop.pageSize", "till", "db")
+                Stream.of("shop.pageSize", "till", "mail")
                         .filter(shop.events.get(1)::affects)
                         .toList());
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.client.InMemoryParley;
+import dev.parley.client.ParleyClient;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -14,12 +15,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.scheduling.support.CronExpression;
 
 @Timeout(120)
@@ -42,6 +48,27 @@ class RunOnceTest {
 
         int runs() {
             return runs;
+        }
+    }
+
+    @EnableScheduling
+    static class Billing {
+        private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
+
+        @Scheduled(fixedRateString = "1h", initialDelayString = "1h")
+        @RunOnce("orders-billing")
+        void bill() throws InterruptedException {
+            events.add(CurrentRun.term().orElseThrow().name() + " on "
+                    + Thread.currentThread().getName());
+            try {
+                new Semaphore(0).acquire();
+            } finally {
+                events.add("interrupted");
+            }
+        }
+
+        String nextEvent() throws InterruptedException {
+            return events.take();
         }
     }
 
@@ -91,6 +118,37 @@ class RunOnceTest {
 
             cluster.advance(Duration.ofHours(1));
             assertThrows(IOException.class, second::failing);
+        }
+    }
+
+    @Test
+    void aScheduledRunWaitsOutAnOutageOffTheSchedulerAndEndsWithItsTerm() throws InterruptedException {
+        try (var service = instance(Billing.class)) {
+            Billing billing = service.getBean(Billing.class);
+            Runnable scheduledCall = service.getBean(ScheduledTaskHolder.class)
+                    .getScheduledTasks()
+                    .iterator()
+                    .next()
+                    .getTask()
+                    .getRunnable();
+            cluster.setAvailable(false);
+            // A call that waited for the cluster would throw. The second call makes up for a first one that times out.
+            scheduledCall.run();
+            scheduledCall.run();
+            cluster.setAvailable(true);
+
+            String began = billing.nextEvent();
+            assertTrue(began.startsWith("orders-billing on pool-"), began);
+            cluster.expireLeases();
+            assertEquals("interrupted", billing.nextEvent());
+            service.getBean(ParleyClient.class).close();
+            String run = cluster.client()
+                    .keys()
+                    .get("once-per/orders-billing")
+                    .orElseThrow()
+                    .value()
+                    .text();
+            assertTrue(run.contains("\"state\":\"failed\"") && run.contains("\"next\":"), run);
         }
     }
 

@@ -4,7 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.parley.client.InMemoryParley;
 import dev.parley.client.ParleyClient;
+import dev.parley.client.PropertyLayers;
+import dev.parley.client.config.RejectionReasons;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.springframework.boot.Banner;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoConfiguration;
@@ -41,6 +46,20 @@ final class TestService implements AutoCloseable {
 
     String property(String name) {
         return context.getEnvironment().getProperty(name, "");
+    }
+
+    Set<String> needRestart() {
+        return bean(PendingRestart.class).names();
+    }
+
+    /** An in-memory cluster has no secrets, so this bypasses it. */
+    void setSecret(String name, String secret, Map<String, String> others) {
+        List<PropertyLayers.Property> properties = new ArrayList<>(List.of(new PropertyLayers.Property(name, secret)));
+        others.forEach((other, value) -> properties.add(new PropertyLayers.Property(other, value)));
+        var connection = bean(ParleyBootstrap.Connection.class);
+        new BeanRefresher(context, connection.sources(), connection.pending(), new RejectionReasons())
+                .apply(new PropertyLayers(
+                        List.of(new PropertyLayers.Layer("orders/_base/", properties)), Set.of(secret)));
     }
 
     void set(Map<String, ?> values) {

@@ -119,14 +119,15 @@ final class KindsProcessTest {
             cluster.awaitLine(line -> line.equals("ready"));
             awaitMembers();
             aProgramThatCrashesInALoopIsGivenUp(cluster, starts);
+            int crashes = Files.readAllLines(starts).size();
             aProgramRunsWhereItsNodeIsAndNowhereElseAfterADeletion(cluster);
             aServiceIsToldToStartAndStopAndItsLeaseIsItsLife(service);
             everyTickIsRunOnceAlsoWhenItsNodeDies(cluster, service);
-            assertEquals(RESTARTS + 1, startsOfLastPlacement(starts));
+            assertEquals(crashes, Files.readAllLines(starts).size());
         }
     }
 
-    /** A node serves a moment before it is a member. When one joins, a process may move to it, where its restarts are counted anew. */
+    /** A node serves a moment before it is a member. */
     private void awaitMembers() {
         ParleyProcess.await("three members", () -> {
             JsonNode members = json(1, "/v1/members").path("members");
@@ -134,7 +135,7 @@ final class KindsProcessTest {
         });
     }
 
-    /** A process also moves when a new member announces its commands, and its restarts are then counted anew. */
+    /** A process may move when a new member announces its commands, and then shows only the restarts on its new node. */
     private static long startsOfLastPlacement(Path starts) throws IOException {
         List<String> tokens = Files.readAllLines(starts);
         return tokens.stream().filter(tokens.getLast()::equals).count();
@@ -147,9 +148,10 @@ final class KindsProcessTest {
                 "{\"command\":\"crash\"}",
                 ",\"restart_intensity\":{\"restarts\":" + RESTARTS + ",\"within\":\"1m\"}");
         JsonNode failed = awaitState("crash", "failed");
-        assertEquals(RESTARTS, failed.path("restarts").asInt(), failed::toString);
+        int restarts = failed.path("restarts").asInt();
+        assertTrue(restarts <= RESTARTS && Files.readAllLines(starts).size() > RESTARTS, failed::toString);
         assertTrue(failed.path("last_failure").asText().contains("exit status 3"), failed::toString);
-        assertEquals(RESTARTS + 1, startsOfLastPlacement(starts));
+        assertEquals(restarts + 1, startsOfLastPlacement(starts));
         // Neither program nor guard is left, so there is nothing that could use a processor.
         for (String node : List.of("n1", "n2", "n3")) {
             ParleyProcess.await(

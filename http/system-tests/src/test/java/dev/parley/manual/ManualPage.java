@@ -14,8 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A page of the manual, as the commands in its {@code ```console} blocks and the output printed below them. A {@code ```sh}
- * block counts too if a mark names its setup. Such a block can be pasted, because it has no prompts and shows output in comments.
+ * A page of the manual, as the commands in its {@code ```console} blocks and the output printed below them.
  *
  * @param name the file, from the root of the repository
  */
@@ -23,8 +22,6 @@ record ManualPage(String name, List<Step> steps) {
     private static final Path ROOT = Path.of("../..");
 
     private static final String ANYTHING = "…";
-
-    private static final String OUTPUT_COMMENT = "#> ";
 
     private static final Pattern MARK = Pattern.compile("<!-- console: (.*) -->");
 
@@ -122,35 +119,18 @@ record ManualPage(String name, List<Step> steps) {
         for (int line = 0; line < page.size(); line++) {
             String above = page.get(Math.max(0, line - 1));
             Matcher mark = MARK.matcher(above);
-            boolean isScript = page.get(line).equals("```sh") && mark.matches();
-            if ((isScript || page.get(line).equals("```console")) && !above.equals(NOT_RUN)) {
+            if (page.get(line).equals("```console") && !above.equals(NOT_RUN)) {
                 ManualSetup setup = mark.matches() ? ManualSetup.named(mark.group(1)) : usual;
                 int end = line + page.subList(line, page.size()).indexOf("```");
-                List<String> lines = page.subList(0, end);
-                addBlock(isScript ? asTranscript(lines) : lines, line + 1, setup, steps);
+                addBlock(page.subList(0, end), line + 1, setup, steps);
                 line = end;
             }
         }
         return steps;
     }
 
-    /** Rewrites a script, which has one command per line, in the form of a console block. Every line keeps its number. */
-    private static List<String> asTranscript(List<String> script) {
-        return script.stream()
-                .map(line -> {
-                    if (line.startsWith(OUTPUT_COMMENT)) {
-                        return line.substring(OUTPUT_COMMENT.length());
-                    }
-                    return line.isEmpty() || line.startsWith("#") ? "" : "$ " + line;
-                })
-                .toList();
-    }
-
     private static void addBlock(List<String> page, int from, ManualSetup setup, List<Step> steps) {
         int at = from;
-        while (page.get(at).isEmpty()) {
-            at++;
-        }
         while (at < page.size()) {
             int began = at;
             String command = page.get(at++).replaceFirst("^\\$ ", "");

@@ -36,6 +36,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  * that moment would leave. A node must either find such a copy unchanged or refuse it, and a second run must reach the same data as an
  * undisturbed run. The data is that of a release, with a part of its state in ZooKeeper's log alone.
  */
+@Tag("extended")
 final class InterruptedToolsTest {
 
     private static final ReleasedDataFixture RELEASE = ReleasedDataFixture.of("cdb01ceb");

@@ -22,25 +22,30 @@ final class LibraryNames {
     /** @param root of a clone */
     static SortedSet<String> in(Path root) throws IOException {
         var found = new LibraryNames();
-        found.addPython(sources(root.resolve("http/client-python/src/parley"), ".*\\.py"));
+        Path python = root.resolve("http/client-python/src/parley");
+        String exports = find("^__all__ = \\[(.*?)]", sources(python, "__init__\\.py"))
+                .getFirst()
+                .group(1);
+        found.addPython("python ", sources(python, ".*\\.py"), find("\"(\\w+)\"", exports));
+        String testing = sources(python, "testing\\.py");
+        found.addPython("python testing.", testing, find("^(?:class|def) ([A-Za-z]\\w*)", testing));
         found.addNode(sources(root.resolve("http/client-node"), "index\\.d\\.ts"));
         found.addGo(sources(root.resolve("http/client-go"), ".*(?<!_test)\\.go"));
         return found.names;
     }
 
-    private void addPython(String documentedSource) {
+    private void addPython(String module, String documentedSource, List<MatchResult> exports) {
         String source = documentedSource.replaceAll("(?s)\"\"\".*?\"\"\"", "");
-        String exports = find("^__all__ = \\[(.*?)]", source).getFirst().group(1);
-        for (MatchResult export : find("\"(\\w+)\"", exports)) {
+        for (MatchResult export : exports) {
             String name = export.group(1);
-            names.add("python " + name);
-            addPythonFunctions("python ", "^(?:async )?def (" + name + ")", source);
+            names.add(module + name);
+            addPythonFunctions(module, "^(?:async )?def (" + name + ")", source);
             for (MatchResult type : find("^class " + name + "\\b(.*?)(?=^\\S|\\z)", source)) {
-                String prefix = "python " + name + ".";
+                String prefix = module + name + ".";
                 add(prefix, "^ {4}([a-z]\\w*): ", type.group(1));
                 add(prefix, "^ {8}self\\.([a-z]\\w*)(?::| =) ", type.group(1));
                 // Programs get the other classes' instances from a client, so those constructors are internal.
-                String special = name.equals("Client") ? "__\\w+__" : "__(?!init)\\w+__";
+                String special = name.matches("Client|FakeBinding") ? "__\\w+__" : "__(?!init)\\w+__";
                 addPythonFunctions(prefix, "^ {4}(?:async )?def ([a-z]\\w*|" + special + ")", type.group(1));
             }
         }

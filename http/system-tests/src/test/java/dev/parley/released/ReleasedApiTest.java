@@ -164,6 +164,7 @@ final class ReleasedApiTest {
         return List.of(
                 "--hooks.hosts=" + services.host(),
                 "--hooks.networks=127.0.0.0/8",
+                "--processes.callback-hosts=" + services.host(),
                 "--prometheus.url=" + services.url());
     }
 

@@ -8,6 +8,8 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
 
@@ -54,6 +56,12 @@ record ReleasedDataClient(int port) {
             throw new UncheckedIOException(unanswered);
         } catch (InterruptedException interrupted) {
             throw new IllegalStateException(interrupted);
+        }
+    }
+
+    void download(String path, Path file) throws IOException {
+        try (var body = URI.create("http://127.0.0.1:" + port + path).toURL().openStream()) {
+            Files.copy(body, file);
         }
     }
 

@@ -10,6 +10,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,13 +37,17 @@ record ReleasedDataFixture(Path folder) {
     }
 
     /**
-     * The released build itself: its own classes and ZooKeeper, with today's other libraries. A library that breaks the old classes shows as
-     * a node of the release that does not start. {@code -Dreleased.jar.RELEASE=/path/to/parley.jar} runs the whole released jar instead.
+     * The released build itself. Up to version 1.1, that is its recorded classes and ZooKeeper, with today's other libraries. A library that
+     * breaks the old classes shows as a node of the release that does not start. Later releases are built from git's history, so only
+     * extended tests may call this method. {@code -Dreleased.jar.RELEASE=/path/to/parley.jar} runs that jar instead.
      */
     String classPath() {
         String wholeJar = System.getProperty("released.jar." + folder.getFileName());
         if (wholeJar != null) {
             return wholeJar;
+        }
+        if (!Files.exists(folder.resolve("classes.jar"))) {
+            return builtJar();
         }
         // The releases before d8884408 have no copy of their own, and used the same minor version.
         Path zooKeeper = Files.exists(folder.resolve("zookeeper.jar")) ? folder : folder.resolveSibling("d8884408");
@@ -52,6 +57,22 @@ record ReleasedDataFixture(Path folder) {
                         Arrays.stream(TestProgram.CURRENT.classPath().split(File.pathSeparator))
                                 .filter(entry -> !isRecorded(Path.of(entry))))
                 .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    private String builtJar() {
+        try {
+            Process build = new ProcessBuilder(
+                            "../../.ci/build-release", folder.getFileName().toString())
+                    .redirectErrorStream(true)
+                    .start();
+            List<String> output = build.inputReader().lines().toList();
+            if (build.onExit().join().exitValue() != 0) {
+                throw new IllegalStateException(String.join("\n", output));
+            }
+            return output.getLast();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 
     private static boolean isRecorded(Path entry) {
@@ -66,7 +87,8 @@ record ReleasedDataFixture(Path folder) {
 
     /** A text file from the program of the release. */
     String resource(String name) throws IOException {
-        try (var jar = FileSystems.newFileSystem(folder.resolve("classes.jar"))) {
+        Path program = Path.of(classPath().split(File.pathSeparator, 2)[0]);
+        try (var jar = FileSystems.newFileSystem(program)) {
             return Files.readString(jar.getPath(name));
         }
     }

@@ -74,16 +74,25 @@ final class ReleasedDataFleet implements AutoCloseable {
         canaryOf(bad).awaitRunning("2-1");
     }
 
-    void assertRolloutsEndByTodaysRules() throws IOException {
-
+    void assertGoodRolloutFinishes() throws IOException {
         instance("tickets-a").makeReady("2-1");
         instance("tickets-b").makeReady("2-1");
         assertEnds(good, "finished");
         assertRan(List.of("1-1", "2-1"), "tickets-a", "tickets-b");
+    }
 
-        // A released client does not say how it ends. Released nodes would hand the value to the other instance.
+    void assertCrashStopsBadRollout() {
         ReleasedDataInstance canary = canaryOf(bad);
-        String other = canary.name().equals("seats-a") ? "seats-b" : "seats-a";
+        canary.killProgram();
+        assertEnds(bad, "stopped");
+        assertRan(List.of("1-1", "2-1", "1-1"), canary.name());
+        assertRan(List.of("1-1"), bystanderOf(canary));
+    }
+
+    /** A client of version 1.1 does not say how it ends. Nodes of that version would hand the value to the other instance. */
+    void assertUnknownEndingPausesBadRollout() {
+        ReleasedDataInstance canary = canaryOf(bad);
+        String other = bystanderOf(canary);
         canary.stop();
         assertEnds(bad, "paused");
         assertEquals("departures", rollout(bad).path("cause").asText());
@@ -94,6 +103,10 @@ final class ReleasedDataFleet implements AutoCloseable {
         instance(other).killProgram();
         assertEnds(bad, "stopped");
         assertRan(List.of("1-1", "2-1", "1-1"), other);
+    }
+
+    private static String bystanderOf(ReleasedDataInstance canary) {
+        return canary.name().equals("seats-a") ? "seats-b" : "seats-a";
     }
 
     private ReleasedDataInstance canaryOf(String id) {

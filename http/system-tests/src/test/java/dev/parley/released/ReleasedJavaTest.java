@@ -17,11 +17,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Programs that were compiled against the released Java client or extension interfaces must keep working. */
+/** Programs that were compiled against the released Java libraries or extension interfaces must keep working. */
 final class ReleasedJavaTest {
     private static final String SIGNATURES = "java-signatures.txt";
+    private static final String DECLARATIONS = "java-declarations.txt";
 
     @BeforeAll
     static void record() throws IOException, ClassNotFoundException {
@@ -55,6 +57,15 @@ final class ReleasedJavaTest {
         assertEquals(
                 List.of(),
                 released.stream().filter(line -> !today.contains(line)).toList());
+    }
+
+    @Test
+    @Tag("extended")
+    void theStarterAndTheTestLibraryKeepTheirDeclarations() throws IOException {
+        if (Recordings.releaseToRecord().isPresent()) {
+            Recordings.addToList(DECLARATIONS, JavaDeclarations.in(Recordings.cloneToRecord()));
+        }
+        assertEquals(List.of(), Recordings.missing(DECLARATIONS, JavaDeclarations.in(Path.of("../.."))));
     }
 
     /** A new method of these interfaces needs a default, because existing extensions do not implement it. */

@@ -116,7 +116,10 @@ final class ReleasedScriptsTest {
                 var node = ReleasedApiNode.start(
                         ReleasedApiNode.program(classPath),
                         home,
-                        List.of("--hooks.hosts=" + services.host(), "--hooks.networks=127.0.0.0/8"));
+                        List.of(
+                                "--hooks.hosts=" + services.host(),
+                                "--hooks.networks=127.0.0.0/8",
+                                "--processes.callback-hosts=" + services.host()));
                 var shell = ReleasedCommandLineProcess.start(
                         shellClassPath,
                         ReleasedCommandLineShell.class.getName(),

@@ -32,6 +32,7 @@ import java.util.stream.Stream;
  *   <li>An OpenID Connect provider. Its authorization codes have the form {@code <person>.<group>.<nonce>}, so a sign-in needs no browser.
  *   <li>Prometheus. The query {@code up} passes, one that begins with {@code flaky} passes only the first time, and all others fail.
  *   <li>The receivers of hooks: {@code /accept} responds with 200, and an unknown path with 404.
+ *   <li>The service of a {@code callback} process: {@code /worker?lease=7} names that lease in every response.
  * </ul>
  */
 final class ReleasedServices implements AutoCloseable {
@@ -54,6 +55,7 @@ final class ReleasedServices implements AutoCloseable {
         serve("/jwt", parameters -> jwt(parameters.getOrDefault("iss", url()), parameters.get("sub")));
         serve("/api/v1/query", parameters -> evaluate(parameters.get("query")));
         serve("/accept", parameters -> "{}");
+        serve("/worker", parameters -> "{\"lease\":\"" + parameters.get("lease") + "\"}");
         server.start();
     }
 

@@ -61,6 +61,8 @@ public final class CanaryPicker {
         if (isPartial() && census.parts().stream().anyMatch(group -> missing(group) > 0)) {
             var evidence = new StageEvidence(view, rollout, census, false);
             census.parts().stream()
+                    // RestartCheck picks the successor of a canary that needed a restart.
+                    .filter(group -> !evidence.of(group).starts().isLacking())
                     .filter(group -> group.sample().stream()
                             .map(Census.Candidate::client)
                             .collect(Collectors.toSet())

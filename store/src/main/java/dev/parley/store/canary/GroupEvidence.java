@@ -15,6 +15,7 @@ final class GroupEvidence {
 
     private final Stays stays;
     private final TrialTime time;
+    private final StartEvidence starts;
 
     /** The clients that have the value, or had it and did not announce their end. */
     private final Set<String> holders = new HashSet<>();
@@ -33,6 +34,7 @@ final class GroupEvidence {
     GroupEvidence(Stays.Terms terms, boolean isLegacy) {
         this.canaryMillis = terms.canaryMillis();
         this.stays = new Stays(terms);
+        this.starts = new StartEvidence(terms);
         this.time = isLegacy ? new LegacyTrialTime(canaryMillis) : stays;
     }
 
@@ -61,6 +63,11 @@ final class GroupEvidence {
         overdue += isLate ? 1 : 0;
         vanished += isLate || sessions.stream().anyMatch(TrialSession::vanished) ? 1 : 0;
         time.add(reader, sessions, isPicked, isHealthy);
+        starts.add(reader, sessions, isPicked, isOverdue);
+    }
+
+    StartEvidence starts() {
+        return starts;
     }
 
     Stays stays() {
@@ -129,6 +136,6 @@ final class GroupEvidence {
      */
     boolean hasTried(boolean isStaged) {
         boolean hasRun = (healthy > 0 || time.hasLasted(canaryMillis)) && missingCanaryMillis() == 0;
-        return hasRun && !hasLostTooMany() && (!isStaged || healthy >= vanished);
+        return hasRun && !starts.isLacking() && !hasLostTooMany() && (!isStaged || healthy >= vanished);
     }
 }

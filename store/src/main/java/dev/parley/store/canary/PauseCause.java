@@ -22,7 +22,9 @@ public enum PauseCause {
     /** The leader could not find out which instances are running. */
     CENSUS,
     /** Canaries keep leaving, or one may have crashed and nobody has taken over. */
-    DEPARTURES;
+    DEPARTURES,
+    /** The value needs a restart, and no instance has started with it. Only this pause ends by itself. */
+    RESTART;
 
     /** The name in the API and in events. */
     public String text() {
@@ -34,6 +36,10 @@ public enum PauseCause {
         return rollout.state() == Rollout.State.PAUSED
                 ? RolloutPart.CAUSE.read(view, rollout.id()).map(in -> values()[in.u8()])
                 : Optional.empty();
+    }
+
+    public boolean hasPaused(MapView view, Rollout rollout) {
+        return of(view, rollout).equals(Optional.of(this));
     }
 
     public void store(StateMap map, long rollout) {

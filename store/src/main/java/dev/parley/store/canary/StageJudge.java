@@ -63,8 +63,10 @@ public final class StageJudge {
         }
         TargetRules rules = TargetRules.of(view, revision, rollout);
         marks = marks.after(evidence, census, rules);
+        var restarts = new RestartCheck(evidence, rules, marks);
         StageDecision decision = missingCensus()
-                .or(() -> failures(rules))
+                .or(() -> failures(rules, restarts))
+                .or(restarts::missingStay)
                 .or(() -> missingTime(rules))
                 .or(() -> untriedParts(rules))
                 .orElse(StageDecision.PASS);
@@ -95,8 +97,9 @@ public final class StageJudge {
                                 + "; continue with those that it knows, or abort");
     }
 
-    private Optional<StageDecision> failures(TargetRules rules) {
+    private Optional<StageDecision> failures(TargetRules rules, RestartCheck restarts) {
         return failedClients()
+                .or(() -> restarts.missingStart(stage))
                 .or(() -> departures(rules))
                 .or(() -> hasLabels() ? emptyStage(rules) : Optional.empty())
                 .or(this::failedQuery);
@@ -246,6 +249,8 @@ public final class StageJudge {
         var picker = new CanaryPicker(view, rollout, revision + 1);
         List<Census.Group> untested = neededParts(rules).stream()
                 .filter(group -> !isTried(group) && isReachedNext(group, picker))
+                // A further running instance could not try a value that needs a start.
+                .filter(group -> !evidence.of(group).starts().isLacking())
                 .toList();
         List<Census.Group> withoutCanary = new ArrayList<>();
         long missing = 0;

@@ -24,7 +24,8 @@
  * <ol>
  *   <li>Is the evidence fresh? The stage waits for a census, and for one more report of each instance.
  *   <li>Has anything failed? The stage stops or pauses if clients are silent, have vanished or keep leaving, or if the health query objects.
- *   <li>Has an instance stayed for the duration of the stage? If not, the stage is extended.
+ *   <li>Has an instance stayed for the duration of the stage? If not, the stage is extended. A value that needs a restart
+ *       also needs an instance that has started with it, and the stage pauses until there is one ({@code RestartCheck}).
  *   <li>Has each part that the next step reaches had a stay as long as the first stage? If not, it gets a pick, or needs a cover.
  * </ol>
  *

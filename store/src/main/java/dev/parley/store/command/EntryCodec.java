@@ -35,7 +35,7 @@ import java.util.zip.CRC32C;
  */
 public final class EntryCodec {
     /** Highest level that this program reads, and writes once the cluster agreed on it. */
-    public static final int FORMAT_LEVEL = 16;
+    public static final int FORMAT_LEVEL = 19;
 
     /**
      * The level that adds secrets, releases that are large or conditional on prefixes, the archive of configuration history, the event
@@ -81,6 +81,15 @@ public final class EntryCodec {
 
     /** The level at which an update of a job lets its current run finish. */
     public static final int LEVEL_OF_GRACEFUL_UPDATES = 16;
+
+    /** The level at which a running instance keeps its user when another user updates the process. */
+    public static final int LEVEL_OF_INSTANCE_USERS = 17;
+
+    /** The level at which a job is accountable for its due times from its registration on, and restarts count across moves. */
+    public static final int LEVEL_OF_MISSED_RUNS = 18;
+
+    /** A value that needs a restart is tried only by an instance that has started with it. */
+    public static final int LEVEL_OF_RESTARTS = 19;
 
     public static final int LOWEST_LEVEL = 1;
 

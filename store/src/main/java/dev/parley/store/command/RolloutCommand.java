@@ -225,7 +225,35 @@ public sealed interface RolloutCommand extends Command.ClientCommand {
     record ReportInstance(InstanceReport report) implements RolloutCommand {
         @Override
         public int sinceLevel() {
-            return Math.max(EntryCodec.LEVEL_OF_TARGETS, RecordTail.level(report));
+            boolean needsRestart =
+                    report.trials().stream().anyMatch(trial -> trial.status() == TrialStatus.NEEDS_RESTART);
+            return Math.max(
+                    needsRestart ? EntryCodec.LEVEL_OF_RESTARTS : EntryCodec.LEVEL_OF_TARGETS,
+                    RecordTail.level(report));
+        }
+
+        @Override
+        public Space space() {
+            return Space.NONE;
+        }
+    }
+
+    /** An instance is about to get its first values. It becomes a canary if the roll-out is still waiting for a start in its target. */
+    @StoredAs(175)
+    record NoteStart(long rollout, String client, List<String> labels, String session, String target, String uses)
+            implements RolloutCommand {
+        public NoteStart {
+            Bounds.notNegative("rollout", rollout);
+            Bounds.name(client);
+            labels = Bounds.list("labels", labels, Limits.LABELS_MAX);
+            Bounds.name(session);
+            Bounds.text("target", target);
+            Bounds.text("uses", uses);
+        }
+
+        @Override
+        public int sinceLevel() {
+            return EntryCodec.LEVEL_OF_RESTARTS;
         }
 
         @Override

@@ -30,6 +30,14 @@ public interface MapView {
     /** What {@code revision} changed; empty when it is above the newest or was compacted. */
     Optional<RevisionRecord> revision(long revision);
 
+    /**
+     * A revision, at least {@code since}, up to which no later revision has changed the range. The result is a shortcut through the
+     * history: a view that cannot tell cheaply returns {@code since}, and the caller reads the next {@link #revision} before it asks again.
+     */
+    default long unchangedUpTo(Keyspace keyspace, KeyRange range, long since) {
+        return since;
+    }
+
     /** A system cell: no history, newest content only. */
     Optional<Bytes> cell(Bytes name);
 

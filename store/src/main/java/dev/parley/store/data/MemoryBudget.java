@@ -47,7 +47,7 @@ public enum MemoryBudget {
      */
     SCAN_SHORTCUTS(1, 6),
 
-    /** The keys of recent changes, which new watches are compared with. */
+    /** The keys of recent changes, which new watches are compared with. A quarter holds the changes that resumed watches have found. */
     RECENT_CHANGES(1, 6),
 
     /** Encoded events that watches of the etcd API share. */

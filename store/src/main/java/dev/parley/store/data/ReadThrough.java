@@ -28,6 +28,11 @@ public interface ReadThrough extends MapView {
     }
 
     @Override
+    default long unchangedUpTo(Keyspace keyspace, KeyRange range, long since) {
+        return source().unchangedUpTo(keyspace, range, since);
+    }
+
+    @Override
     default Optional<Bytes> cell(Bytes name) {
         return source().cell(name);
     }

@@ -89,6 +89,7 @@ import java.util.HexFormat;
  *   login/ id                   8 when a renewed login expires, see {@link dev.parley.store.view.Logins}
  *   lease-owner/ id             the user who made the lease
  *   owner/ kind name            the user who registered a process, or made a hook, a schema, a guard or a quota
+ *   owner/placement/ token      the user of an instance that an update has outdated; empty if it has none
  *   quotas                      which there are, see {@link Quotas}
  *   quota/ prefix               how much there is below the prefix of one
  *   ledger/ name                what the next entry goes on from, see {@link Ledgers}
@@ -97,6 +98,8 @@ import java.util.HexFormat;
  *   processes                   8 count of processes
  *   handed-over/ name           4 CRC32C, then what the last instance handed over
  *   last-node/ name             where a process ran last
+ *   restarts/ name / token      the recent restarts of an instance, see {@link dev.parley.store.view.RestartHistory}
+ *   jobs-active-since           8 when the cluster began to report the missed runs of older jobs, Unix ms
  *   cause/ name                 what the events of a process have in common with the request that they follow from
  *   proven                      what tree and digest go on from, see {@link ProofState}
  *   proven-base                 the tree before the compaction revision and the digest at it
@@ -149,6 +152,8 @@ public final class SystemKeys {
     public static final Bytes PROCESS_COUNT = Bytes.utf8("processes");
     public static final Bytes LAST_NODE = Bytes.utf8("last-node/");
     private static final Bytes JOBS = Bytes.utf8("job/");
+    public static final Bytes JOBS_ACTIVE_SINCE = Bytes.utf8("jobs-active-since");
+    public static final Bytes RESTARTS = Bytes.utf8("restarts/");
     public static final Bytes CAUSES = Bytes.utf8("cause/");
     public static final Bytes WORKERS = Bytes.utf8("worker/");
     public static final Bytes WORKERS_BY_LEASE = Bytes.utf8("worker-lease/");
@@ -178,6 +183,7 @@ public final class SystemKeys {
     private static final Bytes ACCESS_COUNTS = Bytes.utf8("access/");
     public static final Bytes LEASE_OWNERS = Bytes.utf8("lease-owner/");
     public static final Bytes OWNERS = Bytes.utf8("owner/");
+    public static final Bytes PLACEMENT_OWNERS = owner("placement", "");
     private static final Bytes HANDED_OVER = Bytes.utf8("handed-over/");
     private static final Bytes LEDGER = Bytes.utf8("ledger/");
     private static final Bytes LEDGER_KEY = Bytes.utf8("ledger-key/");
@@ -220,6 +226,10 @@ public final class SystemKeys {
 
     public static Bytes owner(String kind, String name) {
         return named(OWNERS, kind + "/" + name);
+    }
+
+    public static Bytes placementOwner(long token) {
+        return numbered(PLACEMENT_OWNERS, token);
     }
 
     public static Bytes held(String kind, String user) {
@@ -417,6 +427,14 @@ public final class SystemKeys {
 
     public static Bytes lastNode(String process) {
         return named(LAST_NODE, process);
+    }
+
+    public static Bytes restarts(String process) {
+        return named(RESTARTS, process + "/");
+    }
+
+    public static Bytes restarts(String process, long token) {
+        return numbered(restarts(process), token);
     }
 
     public static Bytes job(String process) {

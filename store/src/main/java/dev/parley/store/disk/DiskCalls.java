@@ -1,5 +1,6 @@
 package dev.parley.store.disk;
 
+import dev.parley.store.turns.Turns;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -34,8 +35,7 @@ public final class DiskCalls {
     private static final Executor PLATFORM_THREADS = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("disk-call-", 0).factory());
 
-    private static final int CARRIERS = Integer.getInteger(
-            "jdk.virtualThreadScheduler.parallelism", Runtime.getRuntime().availableProcessors());
+    private static final int CARRIERS = Turns.carriers();
 
     private static final Semaphore READING_CARRIERS = new Semaphore(CARRIERS / 2);
 

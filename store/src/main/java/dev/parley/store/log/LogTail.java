@@ -37,6 +37,10 @@ public final class LogTail {
         this.last = applied;
     }
 
+    public UUID log() {
+        return log;
+    }
+
     /** Adds the entry that follows the last one. The newest entry is always kept, whatever its size. */
     public synchronized void append(AppliedEntry entry, long nowNanos) {
         if (renewed) {

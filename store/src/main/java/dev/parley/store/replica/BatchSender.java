@@ -88,15 +88,19 @@ final class BatchSender {
     }
 
     private void sendWhatFits(long nowNanos, long wallMillis) {
-        while (queue.hasSendable() && isBatchDue(nowNanos)) {
+        while (queue.hasSendable(isCongested()) && isBatchDue(nowNanos)) {
             send(nowNanos, wallMillis);
         }
-        if (!queue.hasSendable() && isBarrierWanted() && pipeline.hasRoomForBarrier()) {
+        if (!queue.hasSendable(isCongested()) && isBarrierWanted() && pipeline.hasRoomForBarrier()) {
             send(nowNanos, wallMillis);
         }
         for (; padding > 0 && pipeline.hasRoomForPadding(); padding--) {
             pipeline.sendNew(List.of(), nowNanos, wallMillis);
         }
+    }
+
+    private boolean isCongested() {
+        return pipeline.isCongested(latency.isDistant());
     }
 
     private boolean isBatchDue(long nowNanos) {
@@ -118,7 +122,7 @@ final class BatchSender {
     private void send(long nowNanos, long wallMillis) {
         barrierWanted = false;
         rhythm.sent(waiting(), nowNanos);
-        pipeline.sendNew(queue.take(batchBytesMax), nowNanos, wallMillis);
+        pipeline.sendNew(queue.take(batchBytesMax, isCongested()), nowNanos, wallMillis);
     }
 
     private int waiting() {
@@ -134,6 +138,9 @@ final class BatchSender {
 
     /** How many more commands, from 1, would have {@link #sendWhatIsDue} send something before it is due, or the log has answered. */
     int commandsAwaited(long nowNanos) {
+        if (!queue.isEmpty() && !queue.hasSendable(isCongested())) {
+            return 1; // the next command may be allowed to overtake those that wait
+        }
         if (!pipeline.hasUnresolved()) {
             return Math.clamp(rhythm.missing(waiting(), nowNanos), 1, COMMANDS_AWAITED_MAX);
         }

@@ -28,7 +28,7 @@ final class ChangeHub {
     /** What a change with a short key takes. A change with a longer key counts as several. */
     private static final int CHANGE_BYTES = 96;
 
-    static final int CHANGES_REMEMBERED_MAX = (int) (MemoryBudget.RECENT_CHANGES.bytes() / CHANGE_BYTES);
+    static final int CHANGES_REMEMBERED_MAX = (int) (MemoryBudget.RECENT_CHANGES.bytes() * 3 / 4 / CHANGE_BYTES);
 
     private static final Comparator<Interest> BY_ARRIVAL = Comparator.comparingLong(interest -> interest.serial);
     private static final Comparator<Interest> BY_REVISION =

@@ -10,6 +10,7 @@ import dev.parley.store.log.LogTail;
 import dev.parley.store.log.ReplicatedLog;
 import dev.parley.store.storage.StateStore;
 import dev.parley.store.storage.StateView;
+import dev.parley.store.turns.Turns;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Members;
 import java.time.Duration;
@@ -91,6 +92,7 @@ public final class LocalReplica implements Replica, AutoCloseable {
 
     @Override
     public void submit(Submission submission, Duration timeout, Consumer<Result> answered) {
+        Turns.commit();
         long deadline = deadline(timeout);
         var expected = deadlines.expect(deadline, (Result) new Result.Unknown(), answered);
         propose(submission, deadline, result -> expected.answer(() -> result));

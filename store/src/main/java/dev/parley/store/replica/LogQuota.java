@@ -6,7 +6,7 @@ import java.time.Duration;
 /**
  * Tracks how full the untrimmed log is, and decides what may still be proposed.
  *
- * <p>From seven tenths of the limit on, client commands wait in the queue for as long as trimming makes progress. A load that is faster
+ * <p>From seven tenths of the limit on, heavy callers wait in the queue for as long as trimming makes progress. A load that is faster
  * than the tables are written is therefore slowed, not refused. Clients are refused only when trimming has stalled and the log is four
  * fifths full. The last fifth is reserved for the cluster's own commands, because trimming takes entries too.
  *
@@ -45,9 +45,19 @@ final class LogQuota {
         return bytes >= bytesMax / 10 * 7;
     }
 
-    /** Whether admitted client commands have to wait in the queue. */
+    /** Whether the commands of callers that load data have to wait in the queue. */
     boolean holdsBack() {
         return isFilling() && !stalled;
+    }
+
+    /** Whether the commands of {@linkplain FairQueue#LIGHT_BYTES_MAX light} callers have to wait as well. */
+    boolean holdsBackLight() {
+        return holdsBack() && ReplicaConfig.isNearlyFull(bytes, bytesMax);
+    }
+
+    /** Whether even renewals and votes have to wait. */
+    boolean holdsBackUrgent() {
+        return holdsBack() && bytes >= bytesMax / 10 * 9;
     }
 
     boolean refusesClients() {

@@ -6,13 +6,17 @@ import dev.parley.store.command.MemberCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.data.MapView;
 import dev.parley.store.replica.Replica.Result;
+import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Members;
 import dev.parley.store.view.Members.Member;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps what the cluster knows of this node true: that it is a member, and up to which entry its store is durable. It
@@ -20,6 +24,8 @@ import java.util.function.Supplier;
  * process with this node's name, has changed. Confined to the owner thread.
  */
 final class MemberRegistration {
+    private static final Logger LOG = LoggerFactory.getLogger(MemberRegistration.class);
+
     /** A report is due as soon as so many more entries are durable than the last one said. */
     private static final long REPORT_ENTRIES = 64;
 
@@ -33,11 +39,13 @@ final class MemberRegistration {
 
     private final String node;
     private final String url;
+    private final OptionalInt formatLevelMax;
     private final Supplier<UUID> store;
     private final LogQuota quota;
     private final NodeDuties.Proposer proposer;
     private OptionalLong retainedAbove = OptionalLong.empty();
     private boolean levelKnown;
+    private boolean warnedOfHigherLevel;
     private int inFlight;
     private boolean reportedOnce;
     private long notBeforeNanos;
@@ -47,6 +55,7 @@ final class MemberRegistration {
     MemberRegistration(ReplicaConfig config, Supplier<UUID> store, LogQuota quota, NodeDuties.Proposer proposer) {
         this.node = config.node();
         this.url = config.url();
+        this.formatLevelMax = config.formatLevelMax();
         this.store = store;
         this.quota = quota;
         this.proposer = proposer;
@@ -66,11 +75,11 @@ final class MemberRegistration {
     void lookAtLevel(MapView state) {
         levelKnown = levelKnown
                 || Members.find(state, node)
-                        .map(member -> member.formatLevel() >= EntryCodec.FORMAT_LEVEL)
+                        .map(member -> member.formatLevel() == levelToAnnounce(state))
                         .orElse(true);
     }
 
-    /** False while this node was upgraded and is still registered as what it was, so that the cluster does without what is new. */
+    /** False while this node is still registered with the level of its former version or settings. */
     boolean isLevelKnown() {
         return levelKnown;
     }
@@ -85,15 +94,40 @@ final class MemberRegistration {
             return;
         }
         long reported = reportable(durableIndex);
-        Optional<Member> known = Members.find(state, node).filter(this::isCurrent);
+        int level = levelToAnnounce(state);
+        warnIfAboveMax(level);
+        Optional<Member> known = Members.find(state, node).filter(member -> isCurrent(member, level));
         if (known.isEmpty()) {
-            propose(new MemberCommand.RegisterMember(node, store.get(), url, EntryCodec.FORMAT_LEVEL), nowNanos);
+            propose(new MemberCommand.RegisterMember(node, store.get(), url, level), nowNanos);
         }
         // The first report after a start is always due: an earlier one may describe tables that are gone.
         if (known.isEmpty() || !reportedOnce || isWorthReporting(known.get(), reported, nowNanos)) {
             reportedOnce = true;
             lastReportNanos = nowNanos;
             propose(new MemberCommand.ReportDurable(node, store.get(), reported), nowNanos);
+        }
+    }
+
+    /**
+     * The leader raises the agreed level to the lowest announced one, and all that a node stores follows the agreed level. A lower
+     * announcement is therefore enough to hold the cluster. The agreed level never falls, so a maximum below it only prevents a further rise.
+     */
+    private int levelToAnnounce(MapView state) {
+        if (formatLevelMax.isEmpty()) {
+            return EntryCodec.FORMAT_LEVEL;
+        }
+        int held = Math.max(formatLevelMax.getAsInt(), ClusterState.formatLevel(state));
+        return Math.min(held, EntryCodec.FORMAT_LEVEL);
+    }
+
+    private void warnIfAboveMax(int level) {
+        if (!warnedOfHigherLevel && level > formatLevelMax.orElse(level)) {
+            warnedOfHigherLevel = true;
+            LOG.atWarn()
+                    .addKeyValue("format_level", level)
+                    .addKeyValue("format_level_max", formatLevelMax.getAsInt())
+                    .log("the cluster already uses a level above cluster.format-level-max, and cannot go back;"
+                            + " this node continues at the cluster's level");
         }
     }
 
@@ -104,10 +138,8 @@ final class MemberRegistration {
                 : durableIndex;
     }
 
-    private boolean isCurrent(Member member) {
-        return member.store().equals(store.get())
-                && member.url().equals(url)
-                && member.formatLevel() == EntryCodec.FORMAT_LEVEL;
+    private boolean isCurrent(Member member, int level) {
+        return member.store().equals(store.get()) && member.url().equals(url) && member.formatLevel() == level;
     }
 
     private boolean isWorthReporting(Member known, long reported, long nowNanos) {

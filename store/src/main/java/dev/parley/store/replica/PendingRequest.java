@@ -3,6 +3,9 @@ package dev.parley.store.replica;
 import dev.parley.store.command.EncodedSubmission;
 import dev.parley.store.command.Submission;
 import dev.parley.store.replica.Replica.Result;
+import dev.parley.store.turns.Party;
+import dev.parley.store.turns.Turns;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
@@ -13,6 +16,14 @@ import java.util.function.Consumer;
 final class PendingRequest {
     static final long NO_DEADLINE = Long.MAX_VALUE;
 
+    /**
+     * The requests that keep their order in the queue, and share one caller's part of it.
+     *
+     * @param party empty for the node's own requests, and for the small ones that are submitted by threads which serve many connections
+     */
+    record Source(String user, Optional<Party> party) {}
+
+    private final Source source;
     private final Submission submission;
     private final EncodedSubmission encoded;
     private final long deadlineNanos;
@@ -21,10 +32,15 @@ final class PendingRequest {
 
     /** @param encoded the submission as a batch holds it */
     PendingRequest(Submission submission, EncodedSubmission encoded, long deadlineNanos, Consumer<Result> whenKnown) {
+        this.source = new Source(submission.user(), Turns.party());
         this.submission = submission;
         this.encoded = encoded;
         this.deadlineNanos = deadlineNanos;
         this.whenKnown = whenKnown;
+    }
+
+    Source source() {
+        return source;
     }
 
     Submission submission() {

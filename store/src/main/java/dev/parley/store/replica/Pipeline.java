@@ -38,6 +38,8 @@ final class Pipeline {
     /** With one batch every 5 ms, this keeps a log busy that takes a third of a second to answer. */
     private static final int SMALL_BATCHES_UNRESOLVED_MAX = 64;
 
+    private static final int DISTANT_BYTES_FACTOR = 8;
+
     /** A batch from its numbering to its application. Its bytes never change while a copy of it may be applied. */
     private static final class NumberedBatch {
         private final long number;
@@ -180,12 +182,30 @@ final class Pipeline {
      * way to a distant log, as long as they hold no more data than the few full ones that are allowed anyway.
      */
     boolean hasRoomForOverdueBatch() {
+        return unresolved.size() < SMALL_BATCHES_UNRESOLVED_MAX
+                && bytesUnresolved() + bounds.batchBytesMax() <= bytesOfFullBatches();
+    }
+
+    /**
+     * Whether so many bytes are under way that callers which load data have to wait. The log keeps its order, so every later write and
+     * linearizable read waits for these bytes.
+     *
+     * @param isDistant whether the log is far away, and would be idle most of the time under the usual bound
+     */
+    boolean isCongested(boolean isDistant) {
+        return bytesUnresolved() >= bytesOfFullBatches() * (isDistant ? DISTANT_BYTES_FACTOR : 1);
+    }
+
+    private long bytesOfFullBatches() {
+        return (long) bounds.batchesInFlightMax() * bounds.batchBytesMax();
+    }
+
+    private long bytesUnresolved() {
         long bytes = 0;
         for (NumberedBatch batch : unresolved) {
             bytes += batch.content().size();
         }
-        return unresolved.size() < SMALL_BATCHES_UNRESOLVED_MAX
-                && bytes + bounds.batchBytesMax() <= (long) bounds.batchesInFlightMax() * bounds.batchBytesMax();
+        return bytes;
     }
 
     int submissionsUnresolved() {

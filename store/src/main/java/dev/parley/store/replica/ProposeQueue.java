@@ -3,12 +3,13 @@ package dev.parley.store.replica;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Command.ClientCommand;
 import dev.parley.store.command.Command.SystemCommand;
+import dev.parley.store.command.ConfigCommand;
 import dev.parley.store.command.EntryCodec;
+import dev.parley.store.command.LeaseCommand;
 import dev.parley.store.data.Limits;
 import dev.parley.store.replica.Replica.Refusal;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.storage.StateStore;
-import dev.parley.store.view.Access;
 import dev.parley.store.view.ClusterState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -19,20 +20,21 @@ import java.util.function.Predicate;
 
 /**
  * Submissions that were not sent yet: whatever happens to one in here, it definitely did not happen. Those of the
- * cluster itself go first.
+ * cluster itself go first, then renewals and votes, and then the other commands of all callers in turn.
  */
 final class ProposeQueue {
     private static final int SYSTEM_COMMANDS_MAX = 4_096;
+    private static final long URGENT_BYTES_MAX = 1 << 20;
 
     private final Deque<PendingRequest> ofCluster = new ArrayDeque<>();
-    private final Deque<PendingRequest> ofClients = new ArrayDeque<>();
-    private final int countMax;
-    private final long bytesMax;
+    private final FairQueue urgent;
+    private final FairQueue ordinary;
     private final int entryBytesMax;
     private final StateStore store;
     private final LogQuota quota;
-    private final QueueShares shares;
-    private long bytes;
+
+    /** Whether urgent commands left no room for the next ordinary one, which then goes first once so that it cannot starve. */
+    private boolean isOrdinaryOverdue;
 
     /** The agreed format level when it was last read. It never falls, so what is taken may also be sent. */
     private int writableLevel = EntryCodec.LOWEST_LEVEL;
@@ -41,21 +43,27 @@ final class ProposeQueue {
 
     /** @param entryBytesMax largest entry that the log takes */
     ProposeQueue(ReplicaConfig.Waiting bounds, int entryBytesMax, StateStore store, LogQuota quota) {
-        this.countMax = bounds.submissionsMax();
-        this.bytesMax = bounds.submissionBytesMax();
+        this.urgent = new FairQueue(bounds.submissionsMax(), URGENT_BYTES_MAX);
+        this.ordinary = new FairQueue(bounds.submissionsMax(), bounds.submissionBytesMax());
         this.entryBytesMax = entryBytesMax;
         this.store = store;
         this.quota = quota;
-        this.shares = new QueueShares(countMax, bytesMax);
     }
 
     boolean isEmpty() {
-        return ofCluster.isEmpty() && ofClients.isEmpty();
+        return size() == 0;
     }
 
-    /** Whether there is something that may be sent now. */
-    boolean hasSendable() {
-        return !ofCluster.isEmpty() || !ofClients.isEmpty() && !quota.holdsBack();
+    /** Whether there is something that may be sent now. @param isCongested see {@link Pipeline#isCongested} */
+    boolean hasSendable(boolean isCongested) {
+        if (!ofCluster.isEmpty() || (urgent.size() > 0 && !quota.holdsBackUrgent())) {
+            return true;
+        }
+        return ordinary.size() > 0 && !quota.holdsBackLight() && (!isLightOnly(isCongested) || ordinary.hasLightLane());
+    }
+
+    private boolean isLightOnly(boolean isCongested) {
+        return isCongested || quota.holdsBack();
     }
 
     /** Takes a request that somebody waits for, or says why not. */
@@ -97,17 +105,15 @@ final class ProposeQueue {
             ofCluster.add(proposal);
             return Optional.empty();
         }
-        if (ofClients.size() >= countMax || bytes + proposal.encoded().size() > bytesMax) {
-            return Optional.of(Refusal.QUEUE_FULL);
-        }
-        if (shares.exceeds(proposal) && Access.state(store.map()).mode() == Access.Mode.ENFORCE) {
-            return Optional.of(Refusal.QUEUE_FULL);
-        }
-        shares.add(proposal);
-        bytes += proposal.encoded().size();
         earliestDeadline = Math.min(earliestDeadline, proposal.deadlineNanos());
-        ofClients.add(proposal);
-        return Optional.empty();
+        return queueOf(proposal).offer(proposal) ? Optional.empty() : Optional.of(Refusal.QUEUE_FULL);
+    }
+
+    private FairQueue queueOf(PendingRequest proposal) {
+        Command command = proposal.submission().command();
+        return command instanceof LeaseCommand.KeepLeaseAlive || command instanceof ConfigCommand.CastVote
+                ? urgent
+                : ordinary;
     }
 
     private boolean isWritable(int level) {
@@ -117,7 +123,7 @@ final class ProposeQueue {
         return level <= writableLevel;
     }
 
-    /** Puts back, before all others and in order, what was sent and then proved never to be applied. */
+    /** Puts back, ahead of the same callers' other requests and in order, what was sent and then proved never to be applied. */
     void putBack(List<PendingRequest> proposals) {
         for (PendingRequest proposal : proposals.reversed()) {
             if (!proposal.answered()) {
@@ -125,46 +131,61 @@ final class ProposeQueue {
                 if (isSystem(proposal)) {
                     ofCluster.addFirst(proposal);
                 } else {
-                    shares.add(proposal);
-                    bytes += proposal.encoded().size();
-                    ofClients.addFirst(proposal);
+                    queueOf(proposal).putBack(proposal);
                 }
             }
         }
     }
 
     int size() {
-        return ofCluster.size() + ofClients.size();
+        return ofCluster.size() + urgent.size() + ordinary.size();
     }
 
     boolean fillsBatch(int batchBytesMax) {
-        return bytes >= batchBytesMax || size() >= Limits.SUBMISSIONS_PER_BATCH_MAX;
+        return urgent.bytes() + ordinary.bytes() >= batchBytesMax || size() >= Limits.SUBMISSIONS_PER_BATCH_MAX;
     }
 
     /** The next batch: as much as fits, at least one when there is any that may be sent now. */
-    List<PendingRequest> take(int batchBytesMax) {
-        List<PendingRequest> batch = new ArrayList<>();
-        long taken = drain(ofCluster, batch, 0, batchBytesMax);
-        if (quota.holdsBack()) {
-            return batch;
+    List<PendingRequest> take(int batchBytesMax, boolean isCongested) {
+        Batch batch = new Batch(batchBytesMax);
+        while (!ofCluster.isEmpty() && batch.add(ofCluster.getFirst())) {
+            ofCluster.removeFirst();
         }
-        int system = batch.size();
-        bytes -= drain(ofClients, batch, taken, batchBytesMax) - taken;
-        batch.subList(system, batch.size()).forEach(shares::remove);
-        return batch;
+        boolean lightOnly = isLightOnly(isCongested);
+        if (isOrdinaryOverdue && !lightOnly) {
+            isOrdinaryOverdue = false;
+            ordinary.drainTo(batch::add, false);
+            urgent.drainTo(batch::add, false);
+            return batch.requests;
+        }
+        if (!quota.holdsBackUrgent()) {
+            urgent.drainTo(batch::add, false);
+        }
+        if (!quota.holdsBackLight()) {
+            isOrdinaryOverdue |= ordinary.drainTo(batch::add, lightOnly);
+        }
+        return batch.requests;
     }
 
-    private static long drain(Deque<PendingRequest> from, List<PendingRequest> batch, long taken, int batchBytesMax) {
-        long sum = taken;
-        while (!from.isEmpty() && batch.size() < Limits.SUBMISSIONS_PER_BATCH_MAX) {
-            int size = from.peekFirst().encoded().size();
-            if (!batch.isEmpty() && EntryCodec.batchBytes(batch.size() + 1, sum + size) > batchBytesMax) {
-                break;
-            }
-            sum += size;
-            batch.add(from.removeFirst());
+    private static final class Batch {
+        private final List<PendingRequest> requests = new ArrayList<>();
+        private final int bytesMax;
+        private long bytes;
+
+        Batch(int bytesMax) {
+            this.bytesMax = bytesMax;
         }
-        return sum;
+
+        /** Adds the request if it fits. The first one always does. */
+        boolean add(PendingRequest request) {
+            long sum = bytes + request.encoded().size();
+            if (requests.size() == Limits.SUBMISSIONS_PER_BATCH_MAX
+                    || (!requests.isEmpty() && EntryCodec.batchBytes(requests.size() + 1, sum) > bytesMax)) {
+                return false;
+            }
+            bytes = sum;
+            return requests.add(request);
+        }
     }
 
     /** Refuses the client commands that were waiting for a trim, once it is clear that none is coming. */
@@ -183,24 +204,21 @@ final class ProposeQueue {
 
     private void refuseIf(Predicate<PendingRequest> refused, Refusal why) {
         earliestDeadline = PendingRequest.NO_DEADLINE;
-        ofClients.removeIf(proposal -> {
-            if (refused.test(proposal)) {
-                shares.remove(proposal);
-                bytes -= proposal.encoded().size();
-                proposal.answer(new Result.NotApplied(why));
-                return true;
-            }
-            earliestDeadline = Math.min(earliestDeadline, proposal.deadlineNanos());
-            return false;
-        });
+        for (FairQueue queue : List.of(urgent, ordinary)) {
+            List<PendingRequest> removed = queue.removeIf(proposal -> {
+                if (refused.test(proposal)) {
+                    return true;
+                }
+                earliestDeadline = Math.min(earliestDeadline, proposal.deadlineNanos());
+                return false;
+            });
+            removed.forEach(proposal -> proposal.answer(new Result.NotApplied(why)));
+        }
     }
 
     /** Refuses what clients wait for. */
     void refuseClients(Refusal why) {
-        refuse(ofClients, why);
-        shares.clear();
-        bytes = 0;
-        earliestDeadline = PendingRequest.NO_DEADLINE;
+        refuseIf(proposal -> true, why);
     }
 
     void refuseAll(Refusal why) {

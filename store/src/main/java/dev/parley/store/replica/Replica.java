@@ -9,6 +9,7 @@ import dev.parley.store.storage.StateView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +32,7 @@ public interface Replica {
 
     /**
      * As {@link #submit(Submission, Duration)} but does not wait. Submissions of one thread are proposed in the order of
-     * the calls.
+     * the calls if they have the same user, except that renewals and votes may overtake other commands.
      *
      * @param answered called exactly once, on any thread, perhaps before this returns; must return at once
      */
@@ -118,6 +119,11 @@ public interface Replica {
     /** The entries that this node applied last; empty while it does not follow the log. */
     default Optional<LogTail> logTail() {
         return Optional.empty();
+    }
+
+    /** The identity of the log that the state comes from. A new cluster has another log, and so does a restored or recovered one. */
+    default Optional<UUID> log() {
+        return logTail().map(LogTail::log);
     }
 
     /**

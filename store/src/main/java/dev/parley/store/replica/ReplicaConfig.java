@@ -2,6 +2,7 @@ package dev.parley.store.replica;
 
 import dev.parley.store.data.MemoryBudget;
 import java.time.Duration;
+import java.util.OptionalInt;
 
 /**
  * The identity of a replica, its bounds and its periods.
@@ -15,6 +16,7 @@ import java.time.Duration;
  * @param timing periods and timeouts
  * @param history how much of it the leader keeps
  * @param expectedNodes how many nodes the cluster is meant to begin with, from 1
+ * @param formatLevelMax the level at which the operator holds the cluster, so that an upgrade can be reverted
  */
 public record ReplicaConfig(
         String node,
@@ -24,7 +26,8 @@ public record ReplicaConfig(
         long logBytesMax,
         Timing timing,
         History history,
-        int expectedNodes) {
+        int expectedNodes,
+        OptionalInt formatLevelMax) {
 
     /**
      * Bounds of what is in flight to the log. Small batches for a distant log may exceed the first two, see {@link
@@ -86,7 +89,15 @@ public record ReplicaConfig(
 
     public static ReplicaConfig of(String node, String url) {
         return new ReplicaConfig(
-                node, url, Pipelining.DEFAULT, Waiting.DEFAULT, 64L << 20, Timing.DEFAULT, History.ALL, 1);
+                node,
+                url,
+                Pipelining.DEFAULT,
+                Waiting.DEFAULT,
+                64L << 20,
+                Timing.DEFAULT,
+                History.ALL,
+                1,
+                OptionalInt.empty());
     }
 
     /** Whether commands of clients are refused while so many bytes of the log are untrimmed. */
@@ -95,22 +106,29 @@ public record ReplicaConfig(
     }
 
     public ReplicaConfig withTiming(Timing changed) {
-        return new ReplicaConfig(node, url, pipeline, waiting, logBytesMax, changed, history, expectedNodes);
+        return new ReplicaConfig(
+                node, url, pipeline, waiting, logBytesMax, changed, history, expectedNodes, formatLevelMax);
     }
 
     public ReplicaConfig withWaiting(Waiting changed) {
-        return new ReplicaConfig(node, url, pipeline, changed, logBytesMax, timing, history, expectedNodes);
+        return new ReplicaConfig(
+                node, url, pipeline, changed, logBytesMax, timing, history, expectedNodes, formatLevelMax);
     }
 
     public ReplicaConfig withLogBytesMax(long changed) {
-        return new ReplicaConfig(node, url, pipeline, waiting, changed, timing, history, expectedNodes);
+        return new ReplicaConfig(node, url, pipeline, waiting, changed, timing, history, expectedNodes, formatLevelMax);
     }
 
     public ReplicaConfig withHistory(History changed) {
-        return new ReplicaConfig(node, url, pipeline, waiting, logBytesMax, timing, changed, expectedNodes);
+        return new ReplicaConfig(
+                node, url, pipeline, waiting, logBytesMax, timing, changed, expectedNodes, formatLevelMax);
     }
 
     public ReplicaConfig withExpectedNodes(int changed) {
-        return new ReplicaConfig(node, url, pipeline, waiting, logBytesMax, timing, history, changed);
+        return new ReplicaConfig(node, url, pipeline, waiting, logBytesMax, timing, history, changed, formatLevelMax);
+    }
+
+    public ReplicaConfig withFormatLevelMax(OptionalInt changed) {
+        return new ReplicaConfig(node, url, pipeline, waiting, logBytesMax, timing, history, expectedNodes, changed);
     }
 }

@@ -110,6 +110,14 @@ public record ClientMap(MapView source, ConfigClient client, Reader reader, Set<
         return source.revision(revision).map(this::seen);
     }
 
+    @Override
+    public long unchangedUpTo(Keyspace keyspace, KeyRange range, long since) {
+        long stable = source.unchangedUpTo(keyspace, range, since);
+        return keyspace == Keyspace.CONFIG
+                ? Math.min(stable, source.unchangedUpTo(Keyspace.CONFIG_TRAIL, range, since))
+                : stable;
+    }
+
     private RevisionRecord seen(RevisionRecord record) {
         List<Change> changes = new ArrayList<>(record.changes().size());
         Set<Key> paths = new HashSet<>();

@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param uses the prefix of the names that the program uses, in the form of {@link Census.Group#part}; empty if it may use all
  * @param parent identifies the process that forked this worker, by its session if it has one; empty for any other process
  * @param isOrderly whether the session has left, and knew that it was not failing
+ * @param needsRestart whether the program has reported that it would use some of the value only after a restart
  */
 public record TrialSession(
         String id,
@@ -31,15 +32,16 @@ public record TrialSession(
         String target,
         @Tagged(tag = 1, level = 16) String uses,
         @Tagged(tag = 2, level = 16) String parent,
-        @Tagged(tag = 3, level = 16) boolean isOrderly) {
+        @Tagged(tag = 3, level = 16) boolean isOrderly,
+        @Tagged(tag = 4, level = 19) boolean needsRestart) {
     // The flags share one stored byte, so a session without firstHealthyAge has the bytes of format level 9.
     private static final int VANISHED = 1;
     private static final int HAS_BEEN_HEALTHY = 2;
     private static final int HAS_TARGET = 4;
 
     public static TrialSession begin(String id, TrialStatus status, long age) {
-        TrialStatus first = status == TrialStatus.RETRYING ? TrialStatus.TRYING : status;
-        return new TrialSession(id, first, age, age, Optional.empty(), false, Optional.empty(), "", "", "", false);
+        return new TrialSession(
+                id, status.stored(), age, age, Optional.empty(), false, Optional.empty(), "", "", "", false, false);
     }
 
     /** Whether the instance was still healthy when the time of the stage was over. */
@@ -60,18 +62,40 @@ public record TrialSession(
         if (overtaken) {
             return this;
         }
-        TrialStatus next = reported == TrialStatus.RETRYING ? TrialStatus.TRYING : reported;
+        TrialStatus next = reported.stored();
         // An instance that never reaches a verdict would otherwise hold the stage again after each "continue".
         boolean isStillStuck = vanished && status == TrialStatus.TRYING && next == TrialStatus.TRYING;
         boolean losesTime = reported == TrialStatus.RETRYING || reported == TrialStatus.HIDDEN;
         Optional<Long> healthyAge = losesTime ? Optional.empty() : firstHealthyAge;
         return new TrialSession(
-                id, next, begunAge, age, Optional.empty(), isStillStuck, healthyAge, target, uses, parent, isOrderly);
+                id,
+                next,
+                begunAge,
+                age,
+                Optional.empty(),
+                isStillStuck,
+                healthyAge,
+                target,
+                uses,
+                parent,
+                isOrderly,
+                needsRestart);
     }
 
     public TrialSession withTarget(String name) {
         return new TrialSession(
-                id, status, begunAge, heardAge, replacedAge, vanished, firstHealthyAge, name, uses, parent, isOrderly);
+                id,
+                status,
+                begunAge,
+                heardAge,
+                replacedAge,
+                vanished,
+                firstHealthyAge,
+                name,
+                uses,
+                parent,
+                isOrderly,
+                needsRestart);
     }
 
     public TrialSession asReplaced(long age) {
@@ -88,12 +112,24 @@ public record TrialSession(
                         target,
                         uses,
                         parent,
-                        isOrderly);
+                        isOrderly,
+                        needsRestart);
     }
 
     public TrialSession asVanished() {
         return new TrialSession(
-                id, status, begunAge, heardAge, replacedAge, true, firstHealthyAge, target, uses, parent, isOrderly);
+                id,
+                status,
+                begunAge,
+                heardAge,
+                replacedAge,
+                true,
+                firstHealthyAge,
+                target,
+                uses,
+                parent,
+                isOrderly,
+                needsRestart);
     }
 
     /** Records the time of the last report if that report was the first healthy one. */
@@ -103,11 +139,22 @@ public record TrialSession(
 
     TrialSession healthySince(Optional<Long> age) {
         return new TrialSession(
-                id, status, begunAge, heardAge, replacedAge, vanished, age, target, uses, parent, isOrderly);
+                id,
+                status,
+                begunAge,
+                heardAge,
+                replacedAge,
+                vanished,
+                age,
+                target,
+                uses,
+                parent,
+                isOrderly,
+                needsRestart);
     }
 
     /** Adds what a note or a report says about the process. An empty text says nothing, and two prefixes widen to their common one. */
-    public TrialSession describedAs(String alsoUses, String forkedBy, boolean endsOrderly) {
+    public TrialSession describedAs(String alsoUses, String forkedBy, boolean endsOrderly, boolean asksForRestart) {
         String widened = uses.isEmpty() || alsoUses.isEmpty() ? uses + alsoUses : commonPrefix(uses, alsoUses);
         return new TrialSession(
                 id,
@@ -120,7 +167,8 @@ public record TrialSession(
                 target,
                 widened,
                 parent.isEmpty() ? forkedBy : parent,
-                isOrderly || endsOrderly);
+                isOrderly || endsOrderly,
+                needsRestart || asksForRestart);
     }
 
     private static String commonPrefix(String one, String other) {
@@ -179,6 +227,7 @@ public record TrialSession(
                 target,
                 "",
                 "",
+                false,
                 false));
     }
 }

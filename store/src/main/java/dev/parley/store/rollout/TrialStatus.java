@@ -16,7 +16,18 @@ public enum TrialStatus {
     /** The value no longer reaches the program, or only in part, so whatever the session has reported is no evidence. */
     HIDDEN,
     /** Occurs only in reports: as {@link #TRYING}, after a failure that was blamed on another change. The session's time starts again. */
-    RETRYING;
+    RETRYING,
+    /** Occurs only in reports: as {@link #HEALTHY}, but the program would use some of the value only after a restart. */
+    NEEDS_RESTART;
+
+    /** The status of a session after this report. */
+    public TrialStatus stored() {
+        return switch (this) {
+            case RETRYING -> TRYING;
+            case NEEDS_RESTART -> HEALTHY;
+            case OFFERED, TRYING, HEALTHY, REJECTED, LEFT, HIDDEN -> this;
+        };
+    }
 
     public boolean isFinal() {
         return this == REJECTED || this == LEFT;

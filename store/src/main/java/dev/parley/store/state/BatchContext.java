@@ -19,6 +19,7 @@ import dev.parley.store.data.SystemKeys;
 import dev.parley.store.data.Version.Live;
 import dev.parley.store.proof.HashingStateMap;
 import dev.parley.store.view.Access;
+import dev.parley.store.view.ClusterClock;
 import dev.parley.store.view.ClusterEvents;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Holdings;
@@ -36,6 +37,7 @@ final class BatchContext {
     private final long index;
     private final String node;
     private final long atMillis;
+    private final long writerMillis;
     private final List<RevisionRecord> revisions = new ArrayList<>();
     private long revision;
     private Optional<GuardIndex> guards;
@@ -49,7 +51,7 @@ final class BatchContext {
     private int formatLevel;
 
     /** @param atMillis agreed time of the batch */
-    BatchContext(StateMap map, long index, String node, long atMillis, ApplyCache cache) {
+    BatchContext(StateMap map, long index, String node, long atMillis, long writerMillis, ApplyCache cache) {
         this.cache = cache;
         this.revision = ClusterState.revision(map);
         this.access = cache.stateAt(revision);
@@ -59,6 +61,7 @@ final class BatchContext {
         this.index = index;
         this.node = node;
         this.atMillis = atMillis;
+        this.writerMillis = writerMillis;
     }
 
     StateMap map() {
@@ -82,6 +85,14 @@ final class BatchContext {
     /** Agreed time of the batch, Unix milliseconds. */
     long atMillis() {
         return atMillis;
+    }
+
+    /**
+     * The time of the batch for comparisons with a node's clock. The agreed time is unsuitable for those: it stays ahead after a leader's
+     * clock was, and it lags after an outage until the next tick.
+     */
+    long wallMillis() {
+        return Math.max(writerMillis, ClusterClock.lastTickMillis(map()));
     }
 
     /** Newest revision. */

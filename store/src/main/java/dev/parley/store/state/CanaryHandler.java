@@ -3,6 +3,7 @@ package dev.parley.store.state;
 import dev.parley.store.canary.CanaryPicker;
 import dev.parley.store.canary.PauseCause;
 import dev.parley.store.canary.QueryCoverage;
+import dev.parley.store.canary.RestartCheck;
 import dev.parley.store.canary.StageDecision;
 import dev.parley.store.canary.StageJudge;
 import dev.parley.store.canary.TargetMarks;
@@ -12,6 +13,7 @@ import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ProtectedScope;
+import dev.parley.store.command.RolloutCommand;
 import dev.parley.store.command.Submission;
 import dev.parley.store.command.WithCensus;
 import dev.parley.store.config.ProtectionCheck;
@@ -28,6 +30,7 @@ import dev.parley.store.view.RolloutPart;
 import dev.parley.store.view.Rollouts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -179,8 +182,14 @@ final class CanaryHandler {
                 accepted.addAll(rules.uncovered(marks));
             }
         }
-        marks.accepting(accepted, Acceptance.by(submission.author())).store(run.map(), rollout.id());
-        return rollout.withUntriedAcceptedBy(accepted.isEmpty() ? List.of() : List.of(submission.author()));
+        return accept(run, rollout, accepted, submission.author());
+    }
+
+    private static Rollout accept(BatchContext run, Rollout rollout, List<Target> targets, String user) {
+        TargetMarks.of(run.map(), rollout.id())
+                .accepting(targets, Acceptance.by(user))
+                .store(run.map(), rollout.id());
+        return rollout.withUntriedAcceptedBy(targets.isEmpty() ? List.of() : List.of(user));
     }
 
     private static void waiveViolatedProtections(BatchContext run, Rollout rollout) {
@@ -229,15 +238,54 @@ final class CanaryHandler {
         return new Outcome.Acknowledged();
     }
 
+    /** Returns the revision from which the starting instance has the value, if it has become a canary. */
+    static Optional<Long> pickAtStart(BatchContext run, RolloutCommand.NoteStart start) {
+        if (!RestartCheck.picks(run.map(), run.revision(), start)) {
+            return Optional.empty();
+        }
+        Pick pick = Pick.of(run.map(), start.rollout(), start.client()).asCanarySince(run.nextRevision());
+        addCanaries(
+                run,
+                Rollouts.find(run.map(), start.rollout()).orElseThrow(),
+                new TreeMap<>(Map.of(start.client(), pick)));
+        return Optional.of(pick.revision());
+    }
+
+    /** An instance that needs no restart has become healthy, which may end a pause. The judge pauses again for other targets. */
+    static void started(BatchContext run, Rollout rollout, String target) {
+        if (PauseCause.RESTART.hasPaused(run.map(), rollout)
+                && RestartCheck.of(run.map(), run.revision(), rollout).hasCandidateIn(target)) {
+            watchNewCanary(run, rollout);
+            RolloutHandler.goOn(run, rollout);
+        }
+    }
+
+    /** Accepts the targets for whose restart the roll-out has paused, because a user continues it. */
+    static Rollout releaseRestarts(BatchContext run, Rollout rollout, Submission submission) {
+        if (!PauseCause.RESTART.hasPaused(run.map(), rollout)) {
+            return rollout;
+        }
+        boolean isEmergency = ProtectionHandler.emergencyOf(submission).isPresent();
+        return accept(
+                run,
+                rollout,
+                RestartCheck.of(run.map(), run.revision(), rollout).releasable(isEmergency),
+                submission.author());
+    }
+
     private static void addCanaries(BatchContext run, Rollout rollout, SortedMap<String, Pick> picks) {
         if (!picks.isEmpty()) {
             store(run, rollout, picks);
             RolloutHandler.announcePicks(run, rollout);
-            long millis = rollout.plan().stages().getFirst().length().toMillis();
-            QueryCoverage.of(run.map(), rollout.id())
-                    .ifPresent(coverage -> coverage.atLeast(millis, ClusterClock.ageMillis(run.map()))
-                            .store(run.map(), rollout.id()));
+            watchNewCanary(run, rollout);
         }
+    }
+
+    private static void watchNewCanary(BatchContext run, Rollout rollout) {
+        long millis = rollout.plan().stages().getFirst().length().toMillis();
+        QueryCoverage.of(run.map(), rollout.id())
+                .ifPresent(coverage -> coverage.atLeast(millis, ClusterClock.ageMillis(run.map()))
+                        .store(run.map(), rollout.id()));
     }
 
     static void endStage(BatchContext run, Rollout rollout) {

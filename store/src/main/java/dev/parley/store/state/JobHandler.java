@@ -1,5 +1,6 @@
 package dev.parley.store.state;
 
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.JobCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ProcessSpecification;
@@ -36,7 +37,7 @@ final class JobHandler {
             case JobCommand.FinishRun finish -> {
                 Outcome outcome = ProcessHandler.putRecord(run, submission, finish.put());
                 if (outcome instanceof Outcome.Stored) {
-                    finish(run, finish, status);
+                    finish(run, finish, withoutFutureTimes(run, status));
                 }
                 yield outcome;
             }
@@ -61,6 +62,14 @@ final class JobHandler {
         }
         save(run, name, status.withRunRequested(true));
         return new Outcome.ProcessSteered(run.revision());
+    }
+
+    /** Corrects the times that a clock has recorded while it was ahead, which would hide missed runs until they have passed. */
+    private static JobStatus withoutFutureTimes(BatchContext run, JobStatus status) {
+        return tracksActivity(run)
+                ? status.withChangeAt(Math.min(status.changedAtMillis(), run.wallMillis()))
+                        .withActiveSince(Math.min(status.activeSinceMillis(), run.wallMillis()))
+                : status;
     }
 
     private static void finish(BatchContext run, JobCommand.FinishRun finish, JobStatus status) {
@@ -103,8 +112,27 @@ final class JobHandler {
     /** Records when a job's arguments changed, because a new schedule must not catch up on the time before it existed. */
     static void updated(BatchContext run, Processes.Process former, ProcessSpecification specification) {
         if (JobStatus.isJob(former) && !former.specification().argumentsJson().equals(specification.argumentsJson())) {
-            save(run, former.name(), JobStatus.of(run.map(), former.name()).withChangeAt(run.atMillis()));
+            long now = tracksActivity(run) ? run.wallMillis() : run.atMillis();
+            save(run, former.name(), JobStatus.of(run.map(), former.name()).withChangeAt(now));
         }
+    }
+
+    /** Records that the job is accountable for its due times from now on, even if no node runs it yet. */
+    static void activated(BatchContext run, Processes.Process process) {
+        if (JobStatus.isJob(process) && tracksActivity(run)) {
+            save(run, process.name(), JobStatus.of(run.map(), process.name()).withActiveSince(run.wallMillis()));
+        }
+    }
+
+    /** Activates all older jobs at the leader's first tick after an upgrade. */
+    static void tick(BatchContext run) {
+        if (tracksActivity(run) && run.map().cell(SystemKeys.JOBS_ACTIVE_SINCE).isEmpty()) {
+            SystemKeys.putNumber(run.map(), SystemKeys.JOBS_ACTIVE_SINCE, run.wallMillis());
+        }
+    }
+
+    private static boolean tracksActivity(BatchContext run) {
+        return run.formatLevel() >= EntryCodec.LEVEL_OF_MISSED_RUNS;
     }
 
     private static void save(BatchContext run, String name, JobStatus status) {

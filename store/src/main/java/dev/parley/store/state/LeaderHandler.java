@@ -43,6 +43,7 @@ final class LeaderHandler {
             TrialHandler.tick(run, previousTickMillis, tick.atMillis());
         }
         RolloutHandler.tick(run);
+        JobHandler.tick(run);
         ConfigRevisions.tick(run);
         RememberedAnswers.forgetExpired(run.map());
         TokenSweep.tick(run, tick.atMillis());

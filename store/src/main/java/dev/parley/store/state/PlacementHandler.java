@@ -18,6 +18,7 @@ import dev.parley.store.view.Processes;
 import dev.parley.store.view.Processes.Placement;
 import dev.parley.store.view.Processes.Process;
 import dev.parley.store.view.Processes.Stage;
+import dev.parley.store.view.RestartHistory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -87,6 +88,7 @@ final class PlacementHandler {
                 token,
                 0,
                 failed.map(Placement::failures).orElse(0));
+        RestartHistory.inherit(run.map(), placement, placements);
         return commit(run, placement);
     }
 
@@ -161,8 +163,10 @@ final class PlacementHandler {
         }
         return switch (told.report()) {
             case Report.Running(int restarts) -> running(run, placement, restarts);
-            case Report.Ended(int restarts, String reason) ->
-                commit(run, placement.reached(Stage.PLACED, restarts, placement.startedAtMillis(), reason));
+            case Report.Ended(int restarts, String reason) -> {
+                recordRestarts(run, placement, restarts);
+                yield commit(run, placement.reached(Stage.PLACED, restarts, placement.startedAtMillis(), reason));
+            }
             case Report.Finished(int restarts) -> {
                 Placement over = placement.reached(
                         Stage.FINISHED, restarts, placement.startedAtMillis(), placement.lastFailure());
@@ -180,12 +184,25 @@ final class PlacementHandler {
         if (placement.stage() == Stage.RUNNING && placement.restarts() == restarts) {
             return ACKNOWLEDGED;
         }
+        recordRestarts(run, placement, restarts);
         commit(run, placement.reached(Stage.RUNNING, restarts, run.atMillis(), placement.lastFailure()));
         // A retry gets its event only when it has recovered, so that a crash loop does not flood the hooks.
         if (placement.failures() == 0) {
             addStartEvent(run, placement, restarts);
         }
         return ACKNOWLEDGED;
+    }
+
+    /** A node sends only its newest report, so one report can announce several restarts. */
+    private static void recordRestarts(BatchContext run, Placement placement, int total) {
+        int added = total - placement.restarts();
+        // A withdrawn instance must not burden the fresh start that a user's restart or update grants.
+        if (added > 0 && !placement.withdrawn() && run.formatLevel() >= EntryCodec.LEVEL_OF_MISSED_RUNS) {
+            Processes.find(run.map(), placement.name())
+                    .filter(placement::isOf)
+                    .ifPresent(process -> RestartHistory.add(
+                            run.map(), placement, added, process.specification().restartsMax()));
+        }
     }
 
     private static void addStartEvent(BatchContext run, Placement placement, int restarts) {
@@ -221,6 +238,7 @@ final class PlacementHandler {
         if (wanted.isEmpty()) {
             return released(run, over, Optional.empty());
         }
+        RestartHistory.clear(run.map(), over);
         boolean retried = hasRetries(run)
                 && over.stage() == Stage.FAILED
                 && wanted.get().specification().isRetried();

@@ -20,10 +20,12 @@ import dev.parley.store.data.Version.Live;
 import dev.parley.store.data.Version.Tombstone;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.ClusterEvents.Field;
+import dev.parley.store.view.InstanceUsers;
 import dev.parley.store.view.LiveMembers;
 import dev.parley.store.view.Processes;
 import dev.parley.store.view.Processes.Placement;
 import dev.parley.store.view.Processes.Process;
+import dev.parley.store.view.RestartHistory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -82,6 +84,7 @@ final class ProcessHandler {
         write(run, submission, process, changes);
         run.own(AccessKind.PROCESS, put.name());
         run.commit(submission.author(), changes);
+        JobHandler.activated(run, process);
         event(run, "process_registered", "", put.name());
         return new Outcome.ProcessStored(revision, true);
     }
@@ -103,12 +106,16 @@ final class ProcessHandler {
         }
         // Instances see every part of the specification except for the tags.
         boolean restarts = !before.withTags(after.tags()).equals(after);
+        List<Placement> outdated = restarts ? Processes.placements(run.map(), update.name()) : List.of();
+        if (run.formatLevel() >= EntryCodec.LEVEL_OF_INSTANCE_USERS) {
+            outdated.forEach(placement -> InstanceUsers.pin(run.map(), placement));
+        }
         if (restarts) {
+            RestartHistory.clear(run.map(), update.name());
             // Nobody may choose what runs with another user's permissions.
             run.disown(AccessKind.PROCESS, update.name());
             run.own(AccessKind.PROCESS, update.name());
         }
-        List<Placement> outdated = restarts ? Processes.placements(run.map(), update.name()) : List.of();
         JobHandler.updated(run, found.get(), after);
         Process updated = run.formatLevel() >= EntryCodec.LEVEL_OF_GRACEFUL_UPDATES
                 ? found.get().updated(after)
@@ -135,6 +142,7 @@ final class ProcessHandler {
         run.map().removeCell(SystemKeys.handedOver(name));
         run.map().removeCell(SystemKeys.lastNode(name));
         run.map().removeCell(SystemKeys.job(name));
+        RestartHistory.clear(run.map(), name);
         run.disown(AccessKind.PROCESS, name);
         SystemKeys.putNumber(
                 run.map(), SystemKeys.PROCESS_COUNT, SystemKeys.number(run.map(), SystemKeys.PROCESS_COUNT, 1) - 1);
@@ -166,6 +174,10 @@ final class ProcessHandler {
         return switch (steer.wish()) {
             case STOP -> stop(run, submission, process, placements);
             case RESTART -> {
+                RestartHistory.clear(run.map(), process.name());
+                if (!process.run()) {
+                    JobHandler.activated(run, process);
+                }
                 apply(run, submission, process.steered(true, process.target(), process.avoid()), placements);
                 yield new Outcome.ProcessSteered(run.revision());
             }
@@ -302,6 +314,7 @@ final class ProcessHandler {
 
     static void remove(BatchContext run, Placement placement, List<Change> changes) {
         remove(run, Keyspace.PROCESS, Processes.keyOf(placement.name(), placement.node()), changes);
+        InstanceUsers.unpin(run.map(), placement);
     }
 
     private static void remove(BatchContext run, Keyspace keyspace, Key key, List<Change> changes) {

@@ -60,6 +60,8 @@ public final class RestoreCleanup {
             SystemKeys.LIVE_MEMBERS,
             SystemKeys.FORMED,
             SystemKeys.LAST_NODE,
+            SystemKeys.PLACEMENT_OWNERS,
+            SystemKeys.RESTARTS,
             SystemKeys.CAUSES,
             SystemKeys.EVENT_RING,
             SystemKeys.EVENTS,

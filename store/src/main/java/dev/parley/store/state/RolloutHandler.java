@@ -71,6 +71,7 @@ final class RolloutHandler {
                 ConfigAckHandler.record(run, submission.author(), report);
                 yield TrialHandler.report(run, report);
             }
+            case RolloutCommand.NoteStart note -> TrialHandler.note(run, note);
             case RolloutCommand.NoteReaders note -> RolloutReports.note(run, note);
             case RolloutCommand.NoteSessions note -> TrialHandler.note(run, note);
             case RolloutCommand.ReportTrial report -> TrialHandler.report(run, report);
@@ -218,7 +219,8 @@ final class RolloutHandler {
         }
         switch (steer.wish()) {
             case PAUSE -> pause(run, rollout, Optional.of(PauseCause.OPERATOR), run.commentOr(steer.reason()));
-            case CONTINUE -> goOn(run, rollout);
+            case CONTINUE ->
+                goOn(run, untried.isEmpty() ? CanaryHandler.releaseRestarts(run, rollout, submission) : rollout);
             case FINISH -> finish(run, rollout, run.commentOr(steer.reason()));
             case ABORT -> takeBack(run, rollout, State.ABORTED, run.commentOr(steer.reason()));
         }
@@ -238,17 +240,20 @@ final class RolloutHandler {
     }
 
     static void pause(BatchContext run, Rollout rollout, Optional<PauseCause> cause, String reason) {
-        if (rollout.state() == State.RUNNING) {
+        // A pause for a restart would end by itself, so any other cause replaces it.
+        if (rollout.state() == State.RUNNING || PauseCause.RESTART.hasPaused(run.map(), rollout)) {
             cause.filter(known -> run.formatLevel() >= EntryCodec.LEVEL_OF_TARGETS)
                     .ifPresentOrElse(
                             known -> known.store(run.map(), rollout.id()),
                             () -> RolloutPart.CAUSE.remove(run.map(), rollout.id()));
-            long left = Math.max(0, rollout.due() - ClusterClock.ageMillis(run.map(), run.atMillis()));
+            long left = rollout.state() == State.PAUSED
+                    ? rollout.due()
+                    : Math.max(0, rollout.due() - ClusterClock.ageMillis(run.map(), run.atMillis()));
             change(run, "rollout_paused", rollout.in(State.PAUSED, left, reason, run.atMillis(), run.nextRevision()));
         }
     }
 
-    private static void goOn(BatchContext run, Rollout rollout) {
+    static void goOn(BatchContext run, Rollout rollout) {
         if (rollout.state() == State.PAUSED) {
             long due = ClusterClock.ageMillis(run.map(), run.atMillis()) + rollout.due();
             due = Math.max(due, LegacyStageReview.endOfReplacementsTrial(run, rollout));

@@ -120,8 +120,8 @@ public final class StateMachine {
         }
         // Before the commands: one of them may close this very writer.
         LogWriters.applied(map, writer, batch.number());
-        BatchContext run =
-                new BatchContext(map, index, writer.node(), ClusterClock.advance(map, batch.atMillis()), cache);
+        BatchContext run = new BatchContext(
+                map, index, writer.node(), ClusterClock.advance(map, batch.atMillis()), batch.atMillis(), cache);
         List<Answer> answers = new ArrayList<>(batch.submissions().size());
         for (Submission submission : batch.submissions()) {
             answers.add(new Answer(answer(run, submission), run.revision()));

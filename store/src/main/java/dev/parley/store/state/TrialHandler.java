@@ -15,6 +15,7 @@ import dev.parley.store.rollout.TrialStatus;
 import dev.parley.store.rollout.TrialTiming;
 import dev.parley.store.view.ClusterClock;
 import dev.parley.store.view.Rollout;
+import dev.parley.store.view.RolloutPart;
 import dev.parley.store.view.Rollouts;
 import dev.parley.store.view.Rollouts.Reader;
 import dev.parley.store.view.Rollouts.Said;
@@ -89,6 +90,18 @@ final class TrialHandler {
         return new Outcome.Acknowledged();
     }
 
+    /** The session is stored with its pick, so that of several instances which start together only one gets the value. */
+    static Outcome note(BatchContext run, RolloutCommand.NoteStart start) {
+        long age = ClusterClock.ageMillis(run.map());
+        CanaryHandler.pickAtStart(run, start)
+                .ifPresent(since -> report(
+                        run,
+                        new ReportTrial(
+                                start.rollout(), since, start.client(), start.session(), TrialStatus.TRYING, "", age),
+                        new Source(start.target(), start.uses(), "")));
+        return new Outcome.Acknowledged();
+    }
+
     /** The instance's own report may have overtaken the note, which then only adds the target. */
     private static TrialStatus statusOfNote(TrialStatus noted, Optional<TrialSession> stored) {
         if (stored.isEmpty() || noted == TrialStatus.HIDDEN) {
@@ -151,6 +164,14 @@ final class TrialHandler {
                         ? reader.asRejected(report.reason())
                         : describe(
                                 withFirstHealthyAges(run, reader), former.session(report.session()), report, source));
+        if (report.status() == TrialStatus.NEEDS_RESTART) {
+            RolloutPart.NEEDS_RESTART.write(run.map(), report.rollout(), out -> out.flag(true));
+        } else if (report.status() == TrialStatus.HEALTHY
+                && former.session(report.session())
+                        .flatMap(TrialSession::firstHealthyAge)
+                        .isEmpty()) {
+            CanaryHandler.started(run, rollout.get(), target);
+        }
         return new Outcome.Acknowledged();
     }
 
@@ -163,7 +184,8 @@ final class TrialHandler {
         TrialSession reported = reader.session(report.session()).orElseThrow();
         // A session that reads layers may also read paths, whose prefix says nothing about its target.
         String uses = reported.target().equals(source.target()) ? source.uses() : "";
-        TrialSession own = reported.describedAs(uses, source.parent(), report.isOrderly());
+        TrialSession own = reported.describedAs(
+                uses, source.parent(), report.isOrderly(), report.status() == TrialStatus.NEEDS_RESTART);
         Reader described = reader.mapSessions(session -> session.id().equals(own.id()) ? own : session);
         boolean hasStarted = own.isWorker()
                 && own.firstHealthyAge().isPresent()

@@ -1,14 +1,13 @@
 package dev.parley.store.state;
 
-import dev.parley.store.access.AccessKind;
 import dev.parley.store.command.LeaseCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.Submission;
 import dev.parley.store.command.WorkerCommand;
 import dev.parley.store.data.LeaseId;
 import dev.parley.store.data.Limits;
-import dev.parley.store.view.Access;
 import dev.parley.store.view.ClusterEvents.Field;
+import dev.parley.store.view.InstanceUsers;
 import dev.parley.store.view.Leases;
 import dev.parley.store.view.Ownership;
 import dev.parley.store.view.Processes;
@@ -93,10 +92,7 @@ final class WorkerHandler {
     }
 
     private static void add(BatchContext run, Placement placement, long token, String url) {
-        // A new process of the same name must not lend its owner's permissions to the removed one.
-        String registrant = Processes.find(run.map(), placement.name())
-                .filter(placement::isOf)
-                .flatMap(process -> Access.ownerOf(run.map(), AccessKind.PROCESS, process.name()))
+        String registrant = InstanceUsers.of(run.map(), placement)
                 .map(owner -> Ownership.identity(run.map(), owner, run.revision()))
                 .orElse("");
         PlacementHandler.commit(run, placement.withWorker(token));

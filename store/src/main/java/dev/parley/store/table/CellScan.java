@@ -5,6 +5,7 @@ import dev.parley.store.table.file.EncodedKeys;
 import dev.parley.store.table.file.Layer;
 import dev.parley.store.table.file.Layer.CellEntry;
 import dev.parley.store.table.file.Layer.CellState;
+import dev.parley.store.turns.Turns;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -33,6 +34,10 @@ final class CellScan {
                 }
             }
             byte[] key = next.key();
+            Turns.step(
+                    next.state() instanceof CellState.Present cell
+                            ? cell.content().size()
+                            : 0);
             cursors.removeIf(cursor -> Arrays.equals(cursor.entry.key(), key) && !cursor.step());
             if (next.state() instanceof CellState.Present present
                     && !visitor.visit(EncodedKeys.cellName(key), present.content())) {

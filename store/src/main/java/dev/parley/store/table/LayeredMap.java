@@ -13,13 +13,19 @@ import dev.parley.store.table.file.Layer.CellState;
 import dev.parley.store.table.file.Layer.Probe;
 import dev.parley.store.table.file.Layer.VersionEntry;
 import dev.parley.store.table.file.Table;
+import dev.parley.store.turns.Turns;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
 /** Reads the map from its layers, newest first, and nothing above a revision. The layers are held by the caller. */
 final class LayeredMap implements MapView {
+    /** Roughly the size of one change in a revision's record. */
+    private static final int CHANGE_BYTES = 64;
+
     private final List<Layer> layers;
     private final long revisionMax;
     private final EmptyRanges empty;
@@ -42,6 +48,8 @@ final class LayeredMap implements MapView {
         for (int i = 0; i < layers.size(); i++) {
             Optional<Version> found = layers.get(i).version(probe);
             if (found.isPresent()) {
+                Turns.step(
+                        found.get() instanceof Version.Live live ? live.value().size() : 0);
                 return found;
             }
         }
@@ -56,12 +64,11 @@ final class LayeredMap implements MapView {
             liveAt(keyspace, only.get(), revision).ifPresent(live -> visitor.visit(only.get(), live));
             return;
         }
-        scan(
-                keyspace,
-                range,
-                revision,
-                reverse,
-                (VersionEntry found) -> visitor.visit(EncodedKeys.keyOf(found.key()), (Version.Live) found.version()));
+        scan(keyspace, range, revision, reverse, (VersionEntry found) -> {
+            Version.Live live = (Version.Live) found.version();
+            Turns.step(live.value().size());
+            return visitor.visit(EncodedKeys.keyOf(found.key()), live);
+        });
     }
 
     @Override
@@ -93,6 +100,29 @@ final class LayeredMap implements MapView {
         }
     }
 
+    /**
+     * Visits the revision of every version in the range that is newer than {@code since}, in no order, until the visitor returns false.
+     * The visitor also gets the other versions that the search has to pass, including those above this map's revision.
+     */
+    void visitRevisions(Keyspace keyspace, KeyRange range, long since, LongPredicate visitor) {
+        if (range.isEmpty()) {
+            return;
+        }
+        byte[] from = EncodedKeys.versionBound(keyspace, range.start());
+        byte[] to = end(keyspace, range);
+        for (Layer layer : layers) {
+            if (layer instanceof Table table && table.info().revisionMax() <= since) {
+                continue;
+            }
+            for (Iterator<VersionEntry> versions = layer.versions(from, to, false); versions.hasNext(); ) {
+                Turns.step(0);
+                if (!visitor.test(EncodedKeys.revisionOf(versions.next().key()))) {
+                    return;
+                }
+            }
+        }
+    }
+
     private int memtables() {
         int count = 0;
         while (count < layers.size() && !(layers.get(count) instanceof Table)) {
@@ -116,6 +146,7 @@ final class LayeredMap implements MapView {
         for (Layer layer : layers) {
             Optional<RevisionRecord> found = layer.record(revision);
             if (found.isPresent()) {
+                Turns.step(CHANGE_BYTES * found.get().changes().size());
                 return found;
             }
         }

@@ -36,7 +36,8 @@ final class LayeredState implements StateMap, ReadThrough {
             Layers layers,
             Layer active,
             EmptyRanges empty,
-            SpanCounts counts) {}
+            SpanCounts counts,
+            RangeChanges changes) {}
 
     /** The revisions since which the configuration has not changed: with its roll-outs, and without them. */
     record UnchangedConfig(long any, long stable) {}
@@ -74,7 +75,8 @@ final class LayeredState implements StateMap, ReadThrough {
                 layers,
                 layers.active().snapshot(),
                 new EmptyRanges(position.revision()),
-                new SpanCounts(position.revision()));
+                new SpanCounts(position.revision()),
+                new RangeChanges());
     }
 
     private static LayeredMap newest(Published state) {
@@ -149,7 +151,8 @@ final class LayeredState implements StateMap, ReadThrough {
                 layers,
                 layers.active().snapshot(),
                 published.empty(),
-                published.counts());
+                published.counts(),
+                published.changes());
         whole = true;
     }
 
@@ -178,6 +181,7 @@ final class LayeredState implements StateMap, ReadThrough {
                         shown.active(),
                         shown.empty(),
                         shown.counts(),
+                        shown.changes(),
                         damage -> damaged.accept(shown.store(), damage));
             }
             if (shown == published) {
@@ -200,7 +204,8 @@ final class LayeredState implements StateMap, ReadThrough {
                 layers,
                 active,
                 published.empty(),
-                published.counts()));
+                published.counts(),
+                published.changes()));
     }
 
     /** Goes on with another state, see the constructor. Open views keep the former one. */

@@ -7,6 +7,7 @@ import dev.parley.store.data.RevisionRecord;
 import dev.parley.store.data.Version;
 import dev.parley.store.table.file.EncodedKeys;
 import dev.parley.store.table.file.Layer;
+import dev.parley.store.turns.Turns;
 import java.util.Iterator;
 import java.util.Optional;
 
@@ -14,7 +15,7 @@ import java.util.Optional;
  * What is not in a table yet. The owner thread writes; other threads read a {@link #snapshot}, or the memtable itself once it is frozen.
  * All versions of a key are in one place, found by its hash: every write begins by looking for what it replaces, and most find nothing here.
  */
-final class MemTable implements Layer {
+final class MemTable implements Layer, Turns.Retained {
     /** What a cell costs on the heap beside its bytes, roughly. */
     private static final int CELL_BYTES = 160;
 
@@ -63,8 +64,9 @@ final class MemTable implements Layer {
         entries++;
     }
 
-    /** An estimate, a little too high where cells were removed. Owner thread. */
-    long heapBytes() {
+    /** An estimate, a little too high where cells were removed. Other threads than the owner may see an old value. */
+    @Override
+    public long heapBytes() {
         return ofUsers.heapBytes() + ofCluster.heapBytes() + records.heapBytes() + cellBytes;
     }
 

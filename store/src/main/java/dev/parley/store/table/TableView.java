@@ -11,6 +11,7 @@ import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.table.file.EncodedKeys;
 import dev.parley.store.table.file.Layer;
+import dev.parley.store.turns.Turns;
 import dev.parley.store.view.ClusterState;
 import java.util.Optional;
 import java.util.UUID;
@@ -26,6 +27,7 @@ final class TableView implements StateView {
     private final Layers layers;
     private final LayeredMap map;
     private final SpanCounts counts;
+    private final RangeChanges changes;
     private final Consumer<String> damaged;
     private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -35,6 +37,7 @@ final class TableView implements StateView {
      * @param active the snapshot of their active memtable that was taken at {@code position}
      * @param empty of the state that they hold
      * @param counts of the same state
+     * @param changes of the same state
      * @param damaged told of what does not verify
      */
     TableView(
@@ -45,12 +48,14 @@ final class TableView implements StateView {
             Layer active,
             EmptyRanges empty,
             SpanCounts counts,
+            RangeChanges changes,
             Consumer<String> damaged) {
         this.store = store;
         this.position = position;
         this.config = config;
         this.layers = layers;
         this.counts = counts;
+        this.changes = changes;
         this.damaged = damaged;
         this.map = new LayeredMap(layers.withActive(active), position.revision(), empty, layers.deleted());
     }
@@ -79,6 +84,8 @@ final class TableView implements StateView {
         if (closed.get()) {
             throw new IllegalStateException("the view is closed");
         }
+        Turns.retain(layers.active());
+        Turns.step(0);
         try {
             return reading.apply(map);
         } catch (DamagedTables damage) {
@@ -117,6 +124,12 @@ final class TableView implements StateView {
     @Override
     public Optional<RevisionRecord> revision(long revision) {
         return read(tables -> tables.revision(revision));
+    }
+
+    @Override
+    public long unchangedUpTo(Keyspace keyspace, KeyRange range, long since) {
+        long newest = position.revision();
+        return since >= newest ? since : read(tables -> changes.unchangedUpTo(tables, newest, keyspace, range, since));
     }
 
     @Override

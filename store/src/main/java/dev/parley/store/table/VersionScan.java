@@ -5,6 +5,7 @@ import dev.parley.store.table.file.EncodedKeys;
 import dev.parley.store.table.file.Layer;
 import dev.parley.store.table.file.Layer.Probe;
 import dev.parley.store.table.file.Layer.VersionEntry;
+import dev.parley.store.turns.Turns;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -100,6 +101,7 @@ final class VersionScan {
                 foremost = findFirst();
             }
             byte[] key = foremost.key();
+            Turns.step(key.length);
             Optional<VersionEntry> newest = isAlone(key) ? foremost.leaveKey(Optional.empty()) : leaveEverywhere(key);
             if (foremost.entry == null) {
                 cursors.remove(foremost);

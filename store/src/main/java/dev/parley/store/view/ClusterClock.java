@@ -41,6 +41,11 @@ public final class ClusterClock {
         raise(map, tick);
     }
 
+    /** The leader's clock at its last tick, or 0 before the first. Unlike the agreed time, it goes back when that clock is corrected. */
+    public static long lastTickMillis(MapView view) {
+        return SystemKeys.number(view, SystemKeys.TICK, 0);
+    }
+
     /** In milliseconds. */
     public static long ageMillis(MapView view) {
         return SystemKeys.number(view, SystemKeys.AGE, 0);

@@ -302,6 +302,7 @@ public record CommandNeeds(MapView view, long revision, String user) {
             case RolloutCommand.NoteReaders note -> List.of();
             case RolloutCommand.NoteSessions note -> List.of();
             case RolloutCommand.NoteInstances note -> List.of();
+            case RolloutCommand.NoteStart note -> List.of();
             // The node has checked the permissions for the layers, which depend on whether a layer has entries.
             case RolloutCommand.ReportInstance report -> List.of();
             // Reading any one path of the roll-out is enough, which the request's handler checks.

@@ -4,7 +4,9 @@ import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.MapView;
+import dev.parley.store.data.RecordTail;
 import dev.parley.store.data.SystemKeys;
+import dev.parley.store.data.Tagged;
 import java.util.Optional;
 
 /**
@@ -13,10 +15,16 @@ import java.util.Optional;
  * @param runRequested whether a run outside the schedule is waiting to begin
  * @param changedAtMillis when the job's arguments were last changed, or 0 if they never were
  * @param lastRun the run that ended last
+ * @param activeSinceMillis when the job was registered, or restarted after a stop. For a job of version 1.2, which recorded neither, it is
+ *     the end of the upgrade, and 0 until then.
  */
-public record JobStatus(boolean runRequested, long changedAtMillis, Optional<LastRun> lastRun) {
+public record JobStatus(
+        boolean runRequested,
+        long changedAtMillis,
+        Optional<LastRun> lastRun,
+        @Tagged(tag = 1, level = 18) long activeSinceMillis) {
     public static final String KIND = "cron";
-    public static final JobStatus INITIAL = new JobStatus(false, 0, Optional.empty());
+    public static final JobStatus INITIAL = new JobStatus(false, 0, Optional.empty(), 0);
 
     /**
      * @param atMillis when the run was due
@@ -34,19 +42,27 @@ public record JobStatus(boolean runRequested, long changedAtMillis, Optional<Las
     }
 
     public static JobStatus of(MapView view, String name) {
-        return view.cell(SystemKeys.job(name)).map(JobStatus::decode).orElse(INITIAL);
+        JobStatus stored =
+                view.cell(SystemKeys.job(name)).map(JobStatus::decode).orElse(INITIAL);
+        return stored.activeSinceMillis == 0
+                ? stored.withActiveSince(SystemKeys.number(view, SystemKeys.JOBS_ACTIVE_SINCE, 0))
+                : stored;
     }
 
     public JobStatus withRunRequested(boolean requested) {
-        return new JobStatus(requested, changedAtMillis, lastRun);
+        return new JobStatus(requested, changedAtMillis, lastRun, activeSinceMillis);
     }
 
     public JobStatus withChangeAt(long millis) {
-        return new JobStatus(runRequested, millis, lastRun);
+        return new JobStatus(runRequested, millis, lastRun, activeSinceMillis);
     }
 
     public JobStatus withLastRun(LastRun run) {
-        return new JobStatus(runRequested, changedAtMillis, Optional.of(run));
+        return new JobStatus(runRequested, changedAtMillis, Optional.of(run), activeSinceMillis);
+    }
+
+    public JobStatus withActiveSince(long millis) {
+        return new JobStatus(runRequested, changedAtMillis, lastRun, millis);
     }
 
     public Bytes encode() {
@@ -54,14 +70,16 @@ public record JobStatus(boolean runRequested, long changedAtMillis, Optional<Las
                 new BinaryWriter(64).flag(runRequested).i64(changedAtMillis).flag(lastRun.isPresent());
         lastRun.ifPresent(run ->
                 out.i64(run.atMillis()).text(run.result()).i64(run.failures()).i64(run.notifiedAtMillis()));
-        return out.toBytes();
+        return RecordTail.write(out, this).toBytes();
     }
 
     private static JobStatus decode(Bytes content) {
         var in = new BinaryReader(content);
-        return new JobStatus(
+        var head = new JobStatus(
                 in.flag(),
                 in.i64(),
-                in.flag() ? Optional.of(new LastRun(in.i64(), in.text(), in.i64(), in.i64())) : Optional.empty());
+                in.flag() ? Optional.of(new LastRun(in.i64(), in.text(), in.i64(), in.i64())) : Optional.empty(),
+                0);
+        return RecordTail.read(in, head);
     }
 }

@@ -29,6 +29,8 @@ public enum RolloutPart {
     EXCUSES,
     /** The age from which departures count: when the stage began, or was continued after a pause for departures. */
     DEPARTURES_SINCE,
+    /** Exists once an instance has reported that it needs a restart for the value. */
+    NEEDS_RESTART,
     /** How much longer the health query must pass. */
     HEALTH,
     /** Under the id of a review: the state in which its roll-out ended, once the roll-out itself has been forgotten. */

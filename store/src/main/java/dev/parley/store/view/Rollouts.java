@@ -165,6 +165,11 @@ public final class Rollouts {
             return sessions.stream().filter(session -> session.id().equals(id)).findFirst();
         }
 
+        /** Whether a running process of the client needs a restart for the value. */
+        public boolean needsRestart() {
+            return sessions.stream().anyMatch(session -> session.isOpen() && session.needsRestart());
+        }
+
         /** A rejection is final, so that a restart cannot erase it. */
         public Reader withSessions(List<TrialSession> changed) {
             return new Reader(name, since, said == Said.REJECTED ? said : summarize(changed), changed, reason, targets);
@@ -270,7 +275,9 @@ public final class Rollouts {
         }
         return reader.get()
                 .session(report.session())
-                .map(session -> session.status() != report.status()
+                .map(session -> (report.status() == TrialStatus.NEEDS_RESTART
+                                ? session.status() != TrialStatus.HEALTHY || !session.needsRestart()
+                                : session.status() != report.status())
                         || (report.isOrderly() && !session.isOrderly())
                         || (session.vanished() && report.status() != TrialStatus.TRYING)
                         || session.replacedAge().isPresent()

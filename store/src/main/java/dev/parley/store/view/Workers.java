@@ -24,7 +24,7 @@ public final class Workers {
      * @param token the fencing token of the start request
      * @param node that sent the request
      * @param memberEpoch of that node at the time
-     * @param registrant the {@linkplain Ownership#identity identity} of the process's owner at the time, or empty
+     * @param registrant the {@linkplain Ownership#identity identity} of the instance's user at the time, or empty
      * @param lease {@link LeaseId#NONE} until the service's response has been recorded
      * @param obstacle why the cluster could not end the lease after the worker was replaced; empty until it has tried
      */

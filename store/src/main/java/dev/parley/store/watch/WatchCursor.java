@@ -17,6 +17,9 @@ public final class WatchCursor {
     /** Records looked at in one step, so that a step is short. */
     static final int RECORDS_PER_STEP_MAX = 1_024;
 
+    /** Reading fewer revisions than this costs less than asking the view for a shortcut. */
+    private static final int SHORTCUT_REVISIONS_MIN = 32;
+
     private final Watch watch;
     private long next;
     private boolean hasStarted;
@@ -89,8 +92,7 @@ public final class WatchCursor {
             }
         }
         hasStarted = true;
-        long last = Math.min(newest, next + RECORDS_PER_STEP_MAX - 1);
-        while (next <= last) {
+        for (int read = 0; read < RECORDS_PER_STEP_MAX && next <= newest; read++) {
             Optional<RevisionRecord> record = view.revision(next);
             if (record.isEmpty()) {
                 Optional<RevisionGap> gap = RevisionGap.at(view, next);
@@ -104,6 +106,10 @@ public final class WatchCursor {
             next++;
             if (!keys.isEmpty()) {
                 return new Step.Changed(record.get().revision(), keys);
+            }
+            if (newest - next >= SHORTCUT_REVISIONS_MIN) {
+                // A shortcut starts at a revision that exists, so it may cross the gap of a restore.
+                skip(Math.min(newest, view.unchangedUpTo(watch.keyspace(), watch.range(), next - 1)));
             }
         }
         return next > newest ? new Step.AtEnd() : new Step.Passed();

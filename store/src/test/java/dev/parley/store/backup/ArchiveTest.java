@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -141,6 +142,7 @@ final class ArchiveTest {
     }
 
     @Test
+    @Tag("slow")
     void anyFlippedByteIsNamedAndRefusedAndNothingIsWritten() throws IOException {
         List<String> before = files();
         int lines = new String(sound, StandardCharsets.ISO_8859_1).indexOf("file 1.table") + 300;

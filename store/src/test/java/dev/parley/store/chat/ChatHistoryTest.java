@@ -23,6 +23,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -233,6 +234,7 @@ class ChatHistoryTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 2})
+    @Tag("slow")
     void aDamagedPageCostsOnlyItsOwnMessages(int page) throws IOException {
         var author = new Author("n1", 1);
         List<ChatMessage> posted = LongStream.rangeClosed(1, 1_000)

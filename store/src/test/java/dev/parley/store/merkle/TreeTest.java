@@ -12,6 +12,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class TreeTest {
@@ -19,6 +20,7 @@ final class TreeTest {
 
     @Test
     @DisplayName("up to 1,000 leaves the root is the one of the definition, at every count")
+    @Tag("slow")
     void theGrownRootIsTheDefinedOne() {
         Grown tree = new Grown();
         List<byte[]> leaves = new ArrayList<>();
@@ -127,6 +129,7 @@ final class TreeTest {
 
     @Test
     @DisplayName("with any bit of leaf, path or root flipped, or another index or count, it is no proof")
+    @Tag("slow")
     void nothingOfAProofCanBeChanged() {
         for (int count : new int[] {1, 2, 3, 5, 6, 7, 8, 11, 13}) {
             Grown tree = grown(count);
@@ -181,6 +184,7 @@ final class TreeTest {
     }
 
     @Test
+    @Tag("slow")
     void nothingOfAConsistencyProofCanBeChanged() {
         Grown tree = grown(23);
         for (int from = 0; from <= 23; from++) {

@@ -16,6 +16,7 @@ import dev.parley.store.command.Outcome;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
+import dev.parley.store.data.SystemKeys;
 import dev.parley.store.log.LogIndex;
 import dev.parley.store.replica.Replica.Refusal;
 import dev.parley.store.replica.Replica.Result;
@@ -28,9 +29,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class LeaderTest {
     private static HandDriven leader(ReplicaConfig config) {
@@ -64,6 +68,30 @@ final class LeaderTest {
         assertEquals(
                 EntryCodec.FORMAT_LEVEL,
                 Members.find(node.core.state(), "n1").orElseThrow().formatLevel());
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            # agreed, registered, maximum, expected
+            14, 14, 14, 14
+            14, 14, 16, 16
+            14, 17, 14, 14
+            16, 16, 14, 16
+            16, 17, 14, 16
+            """)
+    void aMaximumHoldsTheLevelButNeverLowersIt(int agreed, int registered, int max, int expected) {
+        MemoryDisk disk = new MemoryDisk(new UUID(9, 9));
+        SystemKeys.putNumber(disk.content, SystemKeys.FORMAT_LEVEL, agreed);
+        Members.put(disk.content, new Members.Member("n1", new UUID(9, 9), "http://n1", registered, 0));
+        HandDriven node =
+                new HandDriven(ReplicaConfig.of("n1", "http://n1").withFormatLevelMax(OptionalInt.of(max)), disk);
+        node.until(() -> node.core.status().ready());
+        assertEquals(
+                expected, Members.find(node.core.state(), "n1").orElseThrow().formatLevel());
+
+        leader(node).run(Duration.ofSeconds(5));
+        assertEquals(expected, ClusterState.formatLevel(node.core.state()));
+        assertInstanceOf(Result.Decided.class, node.submitted(HandDriven.put("k", "1")));
     }
 
     @Test
@@ -327,6 +355,7 @@ final class LeaderTest {
     }
 
     @Test
+    @Tag("slow")
     void largeValuesOnASlowLogAreSlowedAndNeverRefused() {
         HandDriven node = leader(ReplicaConfig.of("n1", "http://n1").withLogBytesMax(6_400_000));
         node.weather.delay = Duration.ofMillis(10);
@@ -443,6 +472,7 @@ final class LeaderTest {
     }
 
     @Test
+    @Tag("slow")
     void manyLeasesThatEndAtOnceDoNotStopWrites() {
         HandDriven node = leader();
         int count = 10_000;

@@ -72,7 +72,8 @@ final class ReplicaCoreTest {
                 CONFIG.logBytesMax(),
                 CONFIG.timing(),
                 CONFIG.history(),
-                CONFIG.expectedNodes()));
+                CONFIG.expectedNodes(),
+                CONFIG.formatLevelMax()));
         List<Promise<Result>> all = new ArrayList<>();
 
         for (int i = 0; i < 8; i++) {

@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -49,6 +50,7 @@ final class ConfigArchiveModelTest {
 
     @ParameterizedTest
     @CsvSource({"1", "2", "3", "4", "5"})
+    @Tag("slow")
     void theArchiveShowsWhatCompactionHasDropped(long seed) {
         random = new SplittableRandom(seed);
         for (int i = 0; i < 8; i++) {

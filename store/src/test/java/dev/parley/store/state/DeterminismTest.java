@@ -48,6 +48,7 @@ final class DeterminismTest {
     }
 
     @Test
+    @Tag("slow")
     void aCopyOfTheMapIsAllItTakesToGoOn() {
         for (int seed = 0; seed < Tier.seeds(10); seed++) {
             List<Bytes> log = log(seed);

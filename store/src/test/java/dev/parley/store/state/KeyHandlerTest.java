@@ -26,6 +26,7 @@ import dev.parley.store.state.StateMachine.Answer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Conditional puts, creations and deletes of one key. */
@@ -204,6 +205,7 @@ final class KeyHandlerTest {
 
     /** Each is read and hashed when it goes, and meanwhile no node applies anything else. */
     @Test
+    @Tag("slow")
     void ofKeysWithLargeValuesOneCommandDeletesFewer() {
         Bytes large = Bytes.wrap(new byte[Limits.VALUE_BYTES_MAX]);
         int deletedAtOnce = Limits.KEYS_PER_COMMAND_MAX / (1 + Limits.VALUE_BYTES_MAX / Limits.VALUE_BYTES_PER_KEY);

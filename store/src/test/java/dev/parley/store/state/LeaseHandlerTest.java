@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class LeaseHandlerTest {
@@ -330,6 +331,7 @@ final class LeaseHandlerTest {
     }
 
     @Test
+    @Tag("slow")
     void ofKeysWithLargeValuesALeaseTakesFewer() {
         long lease = grant();
         Bytes large = Bytes.wrap(new byte[Limits.VALUE_BYTES_MAX]);

@@ -28,9 +28,11 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Thousands of random requests for locks, each judged by {@link NaiveLocks}. */
+@Tag("slow")
 final class LockModelTest {
     private static final int SEEDS = Tier.seeds(200);
     private static final int COMMANDS = 150;

@@ -59,6 +59,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -196,6 +197,7 @@ final class ProtectionTest {
 
     /** Every protocol writes through commands, and this test also tries the kinds of commands that are added later. */
     @Test
+    @Tag("slow")
     void noCommandButAnEmergencyChangesProtectedConfiguration() {
         assertEquals(
                 Set.of("EmergencyOverride"),

@@ -20,6 +20,7 @@ import dev.parley.store.data.Limits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class RememberedAnswersTest {
@@ -126,6 +127,7 @@ final class RememberedAnswersTest {
     }
 
     @Test
+    @Tag("slow")
     void theOldestGoFirstWhenThereAreTooMany() {
         for (int i = 0; i <= Limits.REMEMBERED_ANSWERS_MAX; i++) {
             script.run(once("k" + i, delete("missing")));

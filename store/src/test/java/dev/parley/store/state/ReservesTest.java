@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -114,6 +115,7 @@ final class ReservesTest {
         "QUOTAS,1000",
         "PROCESSES,10000"
     })
+    @Tag("slow")
     void oneUserGetsTheReleasedLimitAndLeavesTheReserveToOthers(CountedLimit limit, int released) {
         upgrade();
         assertGetsExactly(released, limit, "greedy");

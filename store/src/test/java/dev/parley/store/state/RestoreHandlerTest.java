@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class RestoreHandlerTest {
@@ -139,6 +140,7 @@ final class RestoreHandlerTest {
 
     /** Both of the two scans behind it end early, at different keys. */
     @Test
+    @Tag("slow")
     void noKeyIsForgottenWhereAPartEnds() {
         putMany(45_000, "old");
         long then = script.revision();
@@ -156,6 +158,7 @@ final class RestoreHandlerTest {
     }
 
     @Test
+    @Tag("slow")
     void largeValuesTakeSeveralToo() {
         String large = "x".repeat(1_000_000);
         for (int i = 0; i < 20; i++) {
@@ -169,6 +172,7 @@ final class RestoreHandlerTest {
 
     /** Comparing costs time as well: one command must not hold up all others for gigabytes that did not change. */
     @Test
+    @Tag("slow")
     void valuesThatDoNotDifferAreComparedInParts() {
         Bytes large = Bytes.wrap(new byte[Limits.VALUE_BYTES_MAX]);
         int compared = Limits.VALUE_BYTES_COMPARED_MAX / Limits.VALUE_BYTES_MAX + 1;

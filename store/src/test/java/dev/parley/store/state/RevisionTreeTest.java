@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class RevisionTreeTest {
@@ -178,6 +179,7 @@ final class RevisionTreeTest {
     }
 
     @Test
+    @Tag("slow")
     void proofsAndDigestsGoOnWhenWhatIsBelowWasCompacted() {
         for (long compacted : new long[] {1, 2, 3, 64, 65, 100, 127, 128, 199, 300}) {
             StateScript script = random(3);

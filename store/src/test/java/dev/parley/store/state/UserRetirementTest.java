@@ -14,6 +14,7 @@ import dev.parley.store.command.Command;
 import dev.parley.store.command.ConfigCommand;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.LeaderCommand;
+import dev.parley.store.command.LockCommand;
 import dev.parley.store.command.MemberCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ProtectedScope;
@@ -24,10 +25,12 @@ import dev.parley.store.command.RolloutCommand;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
+import dev.parley.store.data.LockName;
 import dev.parley.store.rollout.Audience;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.ConfigProposal;
 import dev.parley.store.view.ConfigProposals;
+import dev.parley.store.view.Locks;
 import dev.parley.store.view.Protections;
 import dev.parley.store.view.References;
 import dev.parley.store.view.Review;
@@ -37,7 +40,10 @@ import dev.parley.store.view.Rollouts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,6 +54,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class UserRetirementTest {
     private static final ProtectedScope PROD = ProtectedScope.prefix("orders/prod/");
     private static final ConfigCommand.Propose CHANGE = release(put("orders/prod/pool", "2"));
+    private static final LockName SEMAPHORE = new LockName(LockName.Kind.SEMAPHORE, "printers");
 
     private final StateScript script = new StateScript();
     private long epoch;
@@ -273,5 +280,32 @@ final class UserRetirementTest {
                 3,
                 References.toApplication(script.map, script.revision(), "orders")
                         .size());
+    }
+
+    @Test
+    void aFreePermitSkipsAllWaitersOfADeletedUser() {
+        script.run(new LeaderCommand.RaiseFormatLevel(epoch, EntryCodec.LEVEL_OF_WORKERS));
+        admin(role("writers", "write lock *"));
+        assertInstanceOf(Outcome.LockGranted.class, as("lea", acquire("holder", 1)));
+        // The head of the queue needs both permits, so it keeps the free one from the later waiters.
+        assertInstanceOf(Outcome.LockQueued.class, as("dora", acquire("head", 2)));
+        assertInstanceOf(Outcome.LockQueued.class, as("dora", acquire("second", 1)));
+        assertInstanceOf(Outcome.LockQueued.class, as("leo", acquire("successor", 1)));
+        long before = script.revision();
+
+        admin(new AccessCommand.DeleteUser("dora"));
+
+        // Watchers would also see a grant that the same command releases again.
+        Set<String> everHeld = LongStream.rangeClosed(before, script.revision())
+                .boxed()
+                .flatMap(revision -> Locks.holders(script.map, SEMAPHORE, revision).stream())
+                .map(holder -> holder.claim().owner())
+                .collect(Collectors.toSet());
+        assertEquals(Set.of("holder", "successor"), everHeld);
+    }
+
+    private static Command acquire(String owner, int permits) {
+        var lease = new Command.LeaseChoice.Own(Duration.ofMinutes(1));
+        return new LockCommand.Acquire(SEMAPHORE, owner, lease, permits, 2, Bytes.EMPTY, true);
     }
 }

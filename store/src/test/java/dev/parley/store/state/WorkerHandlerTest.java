@@ -14,6 +14,7 @@ import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.LeaseCommand;
 import dev.parley.store.command.LivenessCommand;
+import dev.parley.store.command.LockCommand;
 import dev.parley.store.command.MemberCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.PlacementCommand;
@@ -22,11 +23,15 @@ import dev.parley.store.command.ProcessCommand;
 import dev.parley.store.command.ProcessSpecification;
 import dev.parley.store.command.Submission;
 import dev.parley.store.command.WorkerCommand;
+import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Limits;
+import dev.parley.store.data.LockName;
 import dev.parley.store.data.RecordTail;
+import dev.parley.store.data.SystemKeys;
 import dev.parley.store.proof.RevisionGap;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.ClusterEvents;
+import dev.parley.store.view.InstanceUsers;
 import dev.parley.store.view.Leadership;
 import dev.parley.store.view.Leases;
 import dev.parley.store.view.LiveMembers;
@@ -34,6 +39,7 @@ import dev.parley.store.view.Processes;
 import dev.parley.store.view.Processes.Placement;
 import dev.parley.store.view.Workers;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -203,6 +209,23 @@ final class WorkerHandlerTest {
     }
 
     @Test
+    void aLeaseThatHoldsALockIsKeptUntilTheLockIsReleased() {
+        long lease = grant("");
+        long replaced = start("p", lease);
+        var lock = new LockName(LockName.Kind.LOCK, "printer");
+        var acquire =
+                new LockCommand.Acquire(lock, "me", new Command.LeaseChoice.Existing(lease), 1, 1, Bytes.EMPTY, false);
+        var granted = assertInstanceOf(Outcome.LockGranted.class, script.run(acquire));
+
+        start("p", grant(""));
+        assertTrue(lives(lease));
+
+        script.run(new LockCommand.Release(lock, granted.holder().token()));
+        script.run(new WorkerCommand.RetireWorker("p", replaced));
+        assertFalse(lives(lease));
+    }
+
+    @Test
     void aLeaseEndsOnlyWithTheRegistrantsPermissions() {
         var permissions = Stream.of("write key k", "write process q")
                 .map(text -> PermissionText.parse(text).orElseThrow())
@@ -288,6 +311,89 @@ final class WorkerHandlerTest {
         assertEquals(twice, Processes.find(script.map, "p").orElseThrow().specification());
         assertEquals(Optional.of("bob"), Access.ownerOf(script.map, AccessKind.PROCESS, "p"));
         assertEquals(new Outcome.ProcessUnknown("q"), script.run(new ProcessCommand.UpdateProcess("q", twice)));
+    }
+
+    private void startClusterWithUsers(int level) {
+        startCluster(level);
+        Stream.of("ann", "bob", "eve").forEach(user -> script.run(new AccessCommand.PutUser(user, List.of(), "")));
+    }
+
+    private void takeOver(String user) {
+        var current = Processes.find(script.map, "p").orElseThrow().specification();
+        script.run(Submission.of(new ProcessCommand.PutProcess("p", current)).by(user));
+    }
+
+    private void update(String user, int instances) {
+        var update = new ProcessCommand.UpdateProcess("p", ProcessHandlerTest.specification(instances));
+        assertInstanceOf(
+                Outcome.ProcessStored.class, script.run(Submission.of(update).by(user)));
+    }
+
+    private Optional<String> user() {
+        return InstanceUsers.of(script.map, placement("p"));
+    }
+
+    private List<String> pins() {
+        List<String> pins = new ArrayList<>();
+        script.map.cells(SystemKeys.PLACEMENT_OWNERS, (cell, user) -> pins.add(user.utf8()));
+        return pins;
+    }
+
+    @Test
+    void anInstanceAndItsWorkersKeepTheirUserThroughUpdates() {
+        startClusterWithUsers(EntryCodec.LEVEL_OF_INSTANCE_USERS);
+        takeOver("bob");
+        assertEquals(Optional.of("bob"), user());
+        update("ann", 2);
+        update("eve", 3);
+        assertEquals(Optional.of("bob"), user());
+        long worker = begin("p");
+        assertTrue(
+                Workers.find(script.map, "p", worker).orElseThrow().registrant().startsWith("bob#"));
+
+        report(new Report.Released(Optional.empty()));
+        script.run(place("p"));
+        assertEquals(Optional.of("eve"), user());
+        assertEquals(List.of(), pins());
+    }
+
+    @Test
+    void anOutdatedInstanceWithoutAUserGetsNone() {
+        startClusterWithUsers(EntryCodec.LEVEL_OF_INSTANCE_USERS);
+        update("ann", 2);
+        assertEquals(Optional.empty(), user());
+        script.run(new AccessCommand.DeleteUser("ann"));
+        takeOver("eve");
+        assertEquals(Optional.empty(), user());
+    }
+
+    @Test
+    void anOutdatedInstanceDoesNotPassToANamesakeOfItsUser() {
+        startClusterWithUsers(EntryCodec.LEVEL_OF_INSTANCE_USERS);
+        takeOver("bob");
+        update("ann", 2);
+        script.run(new AccessCommand.DeleteUser("bob"));
+        script.run(new AccessCommand.PutUser("bob", List.of(Access.ROOT), ""));
+        assertEquals(Optional.of("bob (deleted)"), user());
+    }
+
+    @Test
+    void anUpdateBeforeTheUpgradeWritesNoPin() {
+        startClusterWithUsers(EntryCodec.LEVEL_OF_GRACEFUL_UPDATES);
+        takeOver("bob");
+        update("ann", 2);
+        assertEquals(List.of(), pins());
+    }
+
+    @Test
+    void anInstanceFromBeforeTheUpgradeKeepsItsUserUntilARestore() {
+        startClusterWithUsers(EntryCodec.LEVEL_OF_GRACEFUL_UPDATES);
+        takeOver("bob");
+        script.run(new LeaderCommand.RaiseFormatLevel(epoch, EntryCodec.LEVEL_OF_INSTANCE_USERS));
+        update("ann", 2);
+        assertEquals(Optional.of("bob"), user());
+        RestoreCleanup.begin(script.map);
+        assertEquals(List.of(), pins());
     }
 
     @Test

@@ -24,11 +24,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** On the real disk, with real threads: every entry writes its number under every key, so a torn read shows at once. */
+@Tag("slow")
 final class ConcurrentReadersTest {
     private static final int KEYS = 20;
     private static final int ENTRIES = 4000;

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -231,6 +232,7 @@ final class EmptyRangesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
+    @Tag("slow")
     void scansOfNewAndOldStatesFindWhatLives(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         TableConfig config = TableConfig.DEFAULT.withFlushLogEntries(40).withMerging(2, 4);

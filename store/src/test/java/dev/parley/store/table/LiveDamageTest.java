@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -43,6 +44,7 @@ final class LiveDamageTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void noResultIsEverWrong(Harm harm) {
         int refused = 0;
         for (int seed = 0; seed < SEEDS; seed++) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random logs, with flushes and merges that end at random moments, against the map as it is defined. */
+@Tag("slow")
 final class RandomScriptTest {
     private final Queue<Runnable> background = new ArrayDeque<>();
 

@@ -25,6 +25,7 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -306,6 +307,7 @@ final class TableStoreTest {
     }
 
     @Test
+    @Tag("extended") // Only Linux lists open files in /proc.
     void closingReleasesTheFilesAndMayBeRepeated() throws IOException {
         TableStore store = open(EAGER);
         put(store, 1, "a", Bytes.utf8("1"));

@@ -85,7 +85,7 @@ public record ProgramUser(String given, OtherUser ids, Optional<String> name, St
             }
             return new String(lookup.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         } catch (IOException missing) {
-            throw new UnusableUser("cannot be looked up: " + missing.getMessage());
+            throw new UnusableUser("needs Linux, with " + command[0] + " installed: " + missing.getMessage());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new UnusableUser("cannot be looked up because the node is stopping");

@@ -116,7 +116,10 @@ public final class Programs implements AutoCloseable {
             return program;
         } catch (IOException failure) {
             token.ifPresent(Programs::delete);
-            throw new StartFault("cannot start the guard process: " + failure.getMessage(), failure);
+            throw new StartFault(
+                    "cannot start the guard process (a node runs programs only on Linux, with setsid installed): "
+                            + failure.getMessage(),
+                    failure);
         }
     }
 

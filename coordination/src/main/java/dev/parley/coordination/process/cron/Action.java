@@ -12,6 +12,11 @@ interface Action {
      */
     Result run(Tick tick, Instance instance);
 
+    /** Whether a run is asked to end when its instance stops. */
+    default boolean forwardsStop() {
+        return false;
+    }
+
     /** How it ended. */
     sealed interface Result {
         record Done(String said) implements Result {}

@@ -83,10 +83,20 @@ public record Actions(Hosts hosts, Calls calls, Map<String, AllowedCommand> comm
         }
         command.ifPresent(known ->
                 known.faults("/parameters", values).forEach(fault -> arguments.fault(fault.field(), fault.rule())));
-        return command.map(known -> (tick, instance) -> run(known, values, timeout, tick, instance));
+        return command.map(known -> new Action() {
+            @Override
+            public Result run(Tick tick, Instance instance) {
+                return runProgram(known, values, timeout, tick, instance);
+            }
+
+            @Override
+            public boolean forwardsStop() {
+                return true;
+            }
+        });
     }
 
-    private Result run(
+    private Result runProgram(
             AllowedCommand command, SortedMap<String, String> values, Duration timeout, Tick tick, Instance instance) {
         if (!command.faults("", values).isEmpty()) {
             return new Result.Failed("the parameters do not match the command's placeholders");
@@ -100,6 +110,10 @@ public record Actions(Hosts hosts, Calls calls, Map<String, AllowedCommand> comm
         CompletableFuture<InstanceExit> exit = program.exit().toCompletableFuture();
         boolean inTime = awaitEnd(exit, timeout, instance);
         if (!inTime) {
+            if (instance.isStopping()) {
+                // A program may exit with 0 after SIGTERM without having done its work, so the run stays unfinished.
+                program.stop(instance.assignment().stopTimeout());
+            }
             program.kill();
             exit.join();
             return instance.isStopping()

@@ -11,9 +11,9 @@ import java.util.Optional;
  * A remembered run of a cron process, as clients see it.
  *
  * @param at when it was due
- * @param state {@code started}, {@code done}, {@code failed} or {@code skipped}; a run that was cut off stays started until the
+ * @param state {@code started}, {@code done}, {@code failed}, {@code skipped} or {@code missed}; a run that was cut off stays started until the
  *     next instance ends it
- * @param attempt from 1
+ * @param attempt from 1, or 0 if the run was missed
  * @param missed runs just before this one that were left out, because they would have started too late
  * @param node where it was started last
  * @param result what came of it, for people; empty while it is started
@@ -31,7 +31,11 @@ public record CronRun(Instant at, String state, int attempt, int missed, String 
 
     private static CronRun of(Tick tick) {
         String state =
-                tick.state() == Tick.State.CLAIMED ? "started" : tick.state().text();
+                switch (tick.state()) {
+                    case CLAIMED -> "started";
+                    case DONE, FAILED, SKIPPED ->
+                        tick.isMissed() ? "missed" : tick.state().text();
+                };
         return new CronRun(
                 tick.at(), state, tick.attempt(), tick.missed(), tick.node(), tick.result(), tick.isManual());
     }

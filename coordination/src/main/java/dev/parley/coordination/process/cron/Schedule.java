@@ -77,6 +77,22 @@ final class Schedule {
         return change.isGap() ? change.getInstant().equals(from) : now.isBefore(change.getDateTimeBefore());
     }
 
+    /** The last tick before {@code end}, found by bisection because an outage can span millions. @param known any tick before the end */
+    Instant lastBefore(Instant end, Instant known) {
+        Instant tick = known;
+        long high = end.getEpochSecond();
+        while (tick.getEpochSecond() < high) {
+            long middle = (tick.getEpochSecond() + high) / 2;
+            Optional<Instant> later = after(Instant.ofEpochSecond(middle)).filter(end::isAfter);
+            if (later.isPresent()) {
+                tick = later.get();
+            } else {
+                high = middle;
+            }
+        }
+        return tick;
+    }
+
     /** The ticks after {@code from}, up to and including {@code to}; at most {@code most}, the newest of them. */
     List<Instant> between(Instant from, Instant to, int most) {
         List<Instant> ticks = new ArrayList<>();

@@ -16,7 +16,7 @@ import java.util.Optional;
  *
  * @param at when it was due; names the record, so that it is claimed once
  * @param claim of the run that has it, different for each attempt
- * @param attempt from 1
+ * @param attempt from 1, or 0 if the tick was missed
  * @param missed ticks just before this one that were left out, because their runs would have started too late
  * @param token of the instance that has claimed it
  * @param result of the run, for people; empty while there is none
@@ -46,6 +46,11 @@ record Tick(Instant at, State state, String claim, int attempt, int missed, long
 
     static Tick claimed(Instant at, String claim, int attempt, long token, String node) {
         return new Tick(at, State.CLAIMED, claim, attempt, 0, token, node, "");
+    }
+
+    /** A missed tick is stored as skipped without an attempt, because version 1.2 ignores records with an unknown state. */
+    boolean isMissed() {
+        return state == State.SKIPPED && attempt == 0;
     }
 
     /**

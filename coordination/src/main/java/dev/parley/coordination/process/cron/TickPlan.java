@@ -1,9 +1,10 @@
 package dev.parley.coordination.process.cron;
 
 import dev.parley.store.data.Limits;
+import dev.parley.store.view.JobStatus;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -28,8 +29,7 @@ record TickPlan(Schedule schedule, Duration catchUp, Unfinished unfinished, int 
 
     private static final int DUE_MAX = 100;
 
-    /** The clock may be changed while an instance waits for it. */
-    private static final Duration WAIT_MAX = Duration.ofMillis(250);
+    private static final Duration WAIT_MAX = Duration.ofHours(1);
 
     enum Unfinished {
         SKIP,
@@ -40,8 +40,13 @@ record TickPlan(Schedule schedule, Duration catchUp, Unfinished unfinished, int 
     sealed interface Step {
         record Run(Instant tick) implements Step {}
 
-        /** These ticks are not run, as it is too late for them. @param upTo where to go on */
-        record Miss(int count, Instant upTo) implements Step {}
+        /**
+         * These ticks are not run, as it is too late for them.
+         *
+         * @param newest the last of them
+         * @param runFollows whether a later tick can run right away
+         */
+        record Miss(int count, Instant newest, boolean runFollows) implements Step {}
 
         /** The last tick is in the future: the clock was ahead when it was run. */
         record ClockWentBack(Duration by) implements Step {}
@@ -72,41 +77,45 @@ record TickPlan(Schedule schedule, Duration catchUp, Unfinished unfinished, int 
                 tick = schedule.after(tick.get())) {
             missed++;
         }
-        return missed == 0 ? new Step.Run(first) : new Step.Miss(missed, first.minusNanos(1));
+        return missed == 0
+                ? new Step.Run(first)
+                : new Step.Miss(missed, schedule.lastBefore(first, next.get()), !due.isEmpty());
     }
 
     boolean isTooLate(Instant tick, Instant now) {
         return !tick.isAfter(now.minus(catchUp));
     }
 
-    private static boolean isAhead(Instant tick, Instant now) {
+    static boolean isAhead(Instant tick, Instant now) {
         return tick.isAfter(now.plus(CLOCKS_DIFFER_MAX));
     }
 
     /**
-     * The time after which a new instance looks for due ticks.
+     * How far the log has settled the schedule: up to the newest recorded tick, or the job's activation if it has none, and at least up to
+     * the last change of its arguments.
      *
      * @param ticks oldest first
-     * @param changedAt when the job's arguments last changed; ticks before that time are neither run nor counted as missed
+     * @param fallback replaces a time that the log lacks, or that a clock recorded while it was ahead
      */
-    static Instant resumeAfter(List<Tick> ticks, Instant changedAt, Instant now) {
-        Instant last = newestScheduled(ticks).map(Tick::at).orElse(now);
-        Instant changed = changedAt.isAfter(now) ? now : changedAt;
-        return changed.isAfter(last) ? changed : last;
-    }
-
-    private static Optional<Tick> newestScheduled(List<Tick> ticks) {
-        return ticks.reversed().stream().filter(tick -> !tick.isManual()).findFirst();
-    }
-
-    /** The tick to go on after: the newest that is recorded, unless a clock that was ahead has run it. */
-    static Instant last(List<Tick> ticks, Instant now) {
-        return ticks.stream()
-                .filter(tick -> !tick.isManual())
+    Instant settledUpTo(List<Tick> ticks, JobStatus status, Instant fallback, Instant now) {
+        Instant active = Instant.ofEpochMilli(status.activeSinceMillis());
+        // Runs under a clock that was ahead may have evicted the records of earlier runs, which must not be repeated.
+        // A history that was full may have shrunk since, because it drops the ticks that this clock has missed.
+        boolean mayHaveEvicted = ticks.size() >= history / 2 && ticks.stream().anyMatch(TickPlan::isScheduledRun);
+        boolean isKnown = status.activeSinceMillis() > 0 && !isAhead(active, now) && !mayHaveEvicted;
+        Instant recorded = newest(ticks, tick -> !tick.isManual() && !isAhead(tick.at(), now))
                 .map(Tick::at)
-                .filter(at -> !isAhead(at, now))
-                .max(Comparator.naturalOrder())
-                .orElse(now);
+                .orElse(isKnown ? active : fallback);
+        Instant changed = Instant.ofEpochMilli(status.changedAtMillis());
+        return Collections.max(List.of(recorded, isAhead(changed, now) ? fallback : changed));
+    }
+
+    private static boolean isScheduledRun(Tick tick) {
+        return !tick.isManual() && !tick.isMissed();
+    }
+
+    private static Optional<Tick> newest(List<Tick> ticks, Predicate<Tick> condition) {
+        return ticks.reversed().stream().filter(condition).findFirst();
     }
 
     /** What becomes of a tick that another life of this process has claimed, and nobody has ended. */
@@ -116,7 +125,7 @@ record TickPlan(Schedule schedule, Duration catchUp, Unfinished unfinished, int 
 
     /**
      * The ticks to forget, so that there is room for one more. Those that a clock has run too early are counted by themselves,
-     * because they must be known when their time comes.
+     * because they must be known when their time comes. Those that such a clock has missed are forgotten, so that they can still run.
      *
      * @param ticks oldest first
      */
@@ -125,15 +134,22 @@ record TickPlan(Schedule schedule, Duration catchUp, Unfinished unfinished, int 
         List<Tick> over = ticks.stream().filter(open.negate()).toList();
         List<Tick> early = over.stream().filter(tick -> isAhead(tick.at(), now)).toList();
         List<Tick> past = over.subList(0, over.size() - early.size());
-        // Manual runs must not push out the newest scheduled tick, whose record keeps it from running twice.
-        List<Tick> pinned = newestScheduled(past).filter(tick -> past.getLast().isManual()).stream()
+        // The newest scheduled tick settles the schedule. If it was missed under a wrong clock, the newest run takes
+        // its place again.
+        List<Tick> pinned = Stream.of(newest(past, tick -> !tick.isManual()), newest(past, TickPlan::isScheduledRun))
+                .flatMap(Optional::stream)
+                .filter(tick -> !tick.equals(past.getLast()))
+                .distinct()
                 .toList();
         int room = Limits.RECORDS_PER_PROCESS_MAX - 1 - (ticks.size() - over.size()) - pinned.size();
         int pastKept = Math.clamp(room, 0, Math.min(history, past.size()));
         int earlyKept = Math.clamp(room - pastKept, 0, Math.min(history, early.size()));
-        return Stream.concat(
-                        past.subList(0, past.size() - pastKept).stream(),
-                        early.subList(0, early.size() - earlyKept).stream())
+        return Stream.of(
+                        past.subList(0, past.size() - pastKept),
+                        early.subList(0, early.size() - earlyKept),
+                        early.stream().filter(Tick::isMissed).toList())
+                .flatMap(List::stream)
+                .distinct()
                 .filter(tick -> !pinned.contains(tick))
                 .toList();
     }

@@ -1,7 +1,8 @@
 /**
  * Work at times that a cron expression names: which ticks are due, who has claimed them, what became of them.
  *
- * <p><b>A run of a cron job</b> is claimed in the log by {@code Cron}. {@code JobHandler} records its end, the job's
+ * <p><b>A run of a cron job</b> is claimed in the log by {@code JobRunner}, which also records missed runs.
+ * {@code JobHandler} records its end, the job's
  * status and any event in one step. {@code ProcessStatus} derives the warning that the API, the metrics, {@code doctor}
  * and the console show.
  */

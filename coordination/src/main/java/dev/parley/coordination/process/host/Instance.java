@@ -9,6 +9,7 @@ import dev.parley.coordination.process.ProcessHost.Change;
 import dev.parley.coordination.process.ProcessHost.Stop;
 import dev.parley.coordination.process.RunningProcess;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -41,13 +42,19 @@ final class Instance {
     /** Whether it replaces a failed instance and has not had a stable run yet. Only the instance's thread uses this. */
     private boolean onProbation;
 
-    Instance(Assignment assignment, Effects effects, Kind.LogSink output, HostEnvironment around, boolean onProbation) {
+    Instance(
+            Assignment assignment,
+            Effects effects,
+            Kind.LogSink output,
+            HostEnvironment around,
+            List<Duration> earlierRestarts,
+            boolean onProbation) {
         this.onProbation = onProbation;
         this.assignment = assignment;
         this.effects = effects;
         this.output = output;
         this.around = around;
-        this.thread = Thread.ofVirtual().name("process-" + assignment.name()).unstarted(this::run);
+        this.thread = Thread.ofVirtual().name("process-" + assignment.name()).unstarted(() -> run(earlierRestarts));
     }
 
     void begin() {
@@ -96,12 +103,13 @@ final class Instance {
         record ByRequest(Stop how) implements End {}
     }
 
-    private void run() {
+    private void run(List<Duration> earlierRestarts) {
         Stop how = ProcessHost.Stopped.nothing();
         Optional<Change> last = Optional.empty();
         try {
             output.line("parley", "assigned to this node with token " + assignment.token());
-            Restarts restarts = Restarts.none(assignment.restart(), assignment.intensity());
+            Restarts restarts = Restarts.none(assignment.restart(), assignment.intensity())
+                    .inheriting(earlierRestarts, around.nanos().getAsLong());
             while (last.isEmpty() && !isStopping()) {
                 switch (live(restarts.total())) {
                     case End.ByRequest(Stop stop) -> how = stop;

@@ -38,6 +38,12 @@ public record Restarts(
         return new Restarts(policy, limit, List.of(), 0, 0, 0);
     }
 
+    /** Counts the restarts of earlier placements toward the limit. @param ago how long ago each one happened, oldest first */
+    Restarts inheriting(List<Duration> ago, long nowNanos) {
+        List<Long> times = ago.stream().map(each -> nowNanos - each.toNanos()).toList();
+        return new Restarts(policy, limit, times, total, streak, startNanos);
+    }
+
     /** What is to be done. */
     public sealed interface Next {
         /** @param then to be asked the next time */

@@ -92,20 +92,21 @@ public final class Supervisor implements ProcessHost {
 
     /** @throws IllegalStateException when the name runs with another token, or after the close */
     @Override
-    public void start(Assignment assignment, Effects effects) {
-        launch(assignment, effects, false);
+    public void start(Assignment assignment, Effects effects, List<Duration> earlierRestarts) {
+        launch(assignment, effects, earlierRestarts, false);
     }
 
     @Override
     public void retry(Assignment assignment, Effects effects) {
-        launch(assignment, effects, true);
+        launch(assignment, effects, List.of(), true);
     }
 
-    private void launch(Assignment assignment, Effects effects, boolean onProbation) {
+    private void launch(Assignment assignment, Effects effects, List<Duration> earlierRestarts, boolean onProbation) {
         if (closed.get()) {
             throw new IllegalStateException("the supervisor is closed");
         }
-        var started = new Instance(assignment, effects, outputs.sink(assignment.name()), around, onProbation);
+        var started = new Instance(
+                assignment, effects, outputs.sink(assignment.name()), around, earlierRestarts, onProbation);
         Instance running = instances.putIfAbsent(assignment.name(), started);
         if (running == null) {
             started.begin();
@@ -136,6 +137,11 @@ public final class Supervisor implements ProcessHost {
                 .map(Instance::held)
                 .sorted(Comparator.comparing(Held::name))
                 .toList();
+    }
+
+    @Override
+    public boolean isEmpty() {
+        return instances.isEmpty();
     }
 
     @Override

@@ -32,6 +32,7 @@ final class JavaProcess implements RunningProcess, ProcessFactory.Instance {
     private final CompletableFuture<Thread> thread = new CompletableFuture<>();
 
     private volatile BooleanSupplier quiesce = () -> true;
+    private volatile boolean forwardsStop;
 
     JavaProcess(Assignment assignment, Effects effects, LogSink output) {
         this.assignment = assignment;
@@ -42,6 +43,7 @@ final class JavaProcess implements RunningProcess, ProcessFactory.Instance {
     void begin(ProcessFactory.Work work) {
         if (work instanceof PeriodicWork periodic) {
             quiesce = periodic::quiesce;
+            forwardsStop = periodic.forwardsStop();
         }
         thread.complete(Thread.ofPlatform()
                 .daemon()
@@ -125,7 +127,7 @@ final class JavaProcess implements RunningProcess, ProcessFactory.Instance {
     @Override
     public Optional<byte[]> stop(Duration within) {
         stopping.countDown();
-        Duration gently = within.dividedBy(2);
+        Duration gently = forwardsStop ? within : within.dividedBy(2);
         if (!endsWithin(gently)) {
             thread.join().interrupt();
             if (!endsWithin(within.minus(gently))) {

@@ -6,4 +6,9 @@ import dev.parley.coordination.process.RunningProcess;
 public interface PeriodicWork extends ProcessFactory.Work {
     /** See {@link RunningProcess#quiesce}. */
     boolean quiesce();
+
+    /** Whether the work passes a stop on to its run. Such work gets its whole stop timeout, and is interrupted only to be killed. */
+    default boolean forwardsStop() {
+        return false;
+    }
 }

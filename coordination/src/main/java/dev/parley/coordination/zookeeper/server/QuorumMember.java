@@ -41,7 +41,6 @@ final class QuorumMember implements Server {
 
     private final Main main;
     private final Thread thread;
-    private volatile boolean closing;
 
     private QuorumMember(Main main, Thread thread) {
         this.main = main;
@@ -60,6 +59,7 @@ final class QuorumMember implements Server {
         private final MembershipStore memberships;
         private final QuorumCheck quorumCheck;
         private volatile boolean aside;
+        private volatile boolean closing;
 
         Main(
                 EmbeddedConfig config,
@@ -138,7 +138,7 @@ final class QuorumMember implements Server {
                             .ifPresent(ServingMember::end);
                     database.backlog().setServing(server != null);
                     super.setZooKeeperServer(server);
-                    if (server == null && aside) {
+                    if (server == null && (aside || closing)) {
                         leaveAtOnce(this);
                     }
                 }
@@ -238,7 +238,7 @@ final class QuorumMember implements Server {
         member.awaitStart();
         Thread.ofVirtual().name("zookeeper-election-" + config.myId()).start(() -> {
             member.connectAnewWhileAlone();
-            if (!thread.isAlive() && !member.closing) {
+            if (!thread.isAlive() && !main.closing) {
                 onDeath.run();
             }
         });
@@ -342,7 +342,7 @@ final class QuorumMember implements Server {
 
     @Override
     public void close() {
-        closing = true;
+        main.closing = true;
         QuorumPeer peer = main.peer.get();
         if (peer != null) {
             peer.shutdown();

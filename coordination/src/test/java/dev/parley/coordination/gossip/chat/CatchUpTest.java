@@ -78,6 +78,7 @@ class CatchUpTest {
 
     @Test
     @DisplayName("10 missing messages of 100,000 cost fewer than 100 kB, wherever they are missing")
+    @Tag("slow")
     void onlyWhatIsMissingIsSent() {
         for (String node : List.of("n1", "n2", "n3")) {
             write(

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -179,6 +180,7 @@ class ChatTest {
 
     @Test
     @DisplayName("the floor rises when all have a message, on all nodes; not above what one lacks")
+    @Tag("slow")
     void theFloorRisesByAgreement() {
         config = new ChatConfig(
                 new RoomRetention(10, Long.MAX_VALUE / 2, 1 << 30), Duration.ZERO, ChatConfig.DEFAULT.tables());

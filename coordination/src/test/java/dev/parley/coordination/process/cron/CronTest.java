@@ -38,12 +38,15 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each tick is claimed at most once, whoever else tries; the clock is the test's. */
 class CronTest {
     private static final Duration LONG = Duration.ofSeconds(60);
     private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
+    private static final String TIDY_ON_SIGTERM =
+            "trap 'echo tidied; exit 0' TERM; echo started; while :; do sleep 0.1; done";
 
     private final AtomicLong now = new AtomicLong(NOON.plusMillis(300).toEpochMilli());
     private final MemoryEffects effects = new MemoryEffects();
@@ -68,7 +71,11 @@ class CronTest {
             new Actions(
                     new Hosts(List.of(service.host())),
                     calls,
-                    Map.of("list", new AllowedCommand("list", List.of("ls", "{what}"))),
+                    Map.of(
+                            "list",
+                            new AllowedCommand("list", List.of("ls", "{what}")),
+                            "tidy",
+                            new AllowedCommand("tidy", List.of("sh", "-c", TIDY_ON_SIGTERM))),
                     programs),
             new MemoryJobLog(),
             now::get,
@@ -211,7 +218,7 @@ class CronTest {
 
     /** The run holds the schedule up for 20 s, of which it may catch up 8 s. */
     @Test
-    void lateRunsAreLeftOutAndCountedWithTheNextOne() {
+    void lateRunsAreRecordedAsMissed() {
         recordNoon();
         holding = true;
         start(7, ",\"catch_up_ms\":8000");
@@ -221,8 +228,9 @@ class CronTest {
         holding = false;
         hold.countDown();
         await().atMost(LONG).until(() -> ticks().getLast().at().equals(NOON.plusSeconds(21)));
-        assertEquals(NOON.plusSeconds(14), ticks().get(2).at());
-        assertEquals(12, ticks().get(2).missed());
+        assertTrue(ticks().get(2).isMissed());
+        assertEquals(NOON.plusSeconds(13), ticks().get(2).at());
+        assertEquals(11, ticks().get(2).missed());
         assertEquals(0, ticks().get(3).missed());
     }
 
@@ -348,5 +356,23 @@ class CronTest {
         awaitStates("done", "done");
         assertEquals(NOON.plusSeconds(3_601), ticks().getLast().at());
         assertEquals(0, ticks().getLast().missed());
+    }
+
+    @Test
+    @Tag("extended")
+    void aStopSendsSigtermToTheProgramAndLeavesItsRunUnfinished() {
+        job = job.withRunRequested(true);
+        String arguments = "{\"schedule\":\"@daily\",\"command\":\"tidy\"}";
+        RunningProcess process = kind.start(
+                TestProcesses.assignment("tick", "cron", arguments, 7, RestartPolicy.PERMANENT),
+                effects,
+                (stream, line) -> said.add(line));
+        started.add(process);
+        await().atMost(LONG).until(() -> said.contains("started"));
+
+        process.stop(LONG);
+
+        await().atMost(LONG).until(() -> said.contains("tidied"));
+        awaitStates("claimed");
     }
 }

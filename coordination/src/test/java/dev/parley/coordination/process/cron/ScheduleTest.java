@@ -20,6 +20,7 @@ import java.util.Random;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -214,6 +215,7 @@ class ScheduleTest {
     }
 
     @Test
+    @Tag("slow")
     void theSearchFindsWhatOneFindsWhoLooksAtEveryMinute() {
         Random random = new Random(1);
         List<ZoneId> zones = Stream.of(

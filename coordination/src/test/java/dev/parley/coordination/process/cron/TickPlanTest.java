@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.parley.coordination.process.cron.TickPlan.Step;
 import dev.parley.coordination.process.cron.TickPlan.Unfinished;
 import dev.parley.store.data.Limits;
+import dev.parley.store.view.JobStatus;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,7 +51,7 @@ class TickPlanTest {
                     run++;
                     now = now.plusMillis(random.nextInt(5_000));
                 }
-                case Step.Miss(int count, Instant upTo) -> {
+                case Step.Miss(int count, Instant upTo, boolean runFollows) -> {
                     missed += count;
                     last = upTo;
                 }
@@ -67,7 +68,7 @@ class TickPlanTest {
     void aTickThatIsTooLateIsNotRun() {
         TickPlan plan = plan("* * * * *", Duration.ofSeconds(90), 10);
         Instant now = NOON.plusSeconds(3_600 + 31);
-        assertEquals(new Step.Miss(59, NOON.plusSeconds(3_600).minusNanos(1)), plan.next(NOON, now));
+        assertEquals(new Step.Miss(59, NOON.plusSeconds(3_540), true), plan.next(NOON, now));
         assertEquals(new Step.Run(NOON.plusSeconds(3_600)), plan.next(NOON.plusSeconds(3_599), now));
         assertTrue(plan.isTooLate(NOON, NOON.plusSeconds(90)));
         assertFalse(plan.isTooLate(NOON, NOON.plusSeconds(89)));
@@ -77,8 +78,7 @@ class TickPlanTest {
     void missedTicksOfAYearAreCountedQuickly() {
         TickPlan plan = plan("* * * * * *", Duration.ofSeconds(8), 10);
         Instant now = NOON.plus(Duration.ofDays(365));
-        assertEquals(
-                new Step.Miss(TickPlan.MISSED_COUNTED_MAX, now.minusSeconds(7).minusNanos(1)), plan.next(NOON, now));
+        assertEquals(new Step.Miss(TickPlan.MISSED_COUNTED_MAX, now.minusSeconds(8), true), plan.next(NOON, now));
     }
 
     @Test
@@ -89,15 +89,17 @@ class TickPlanTest {
         Instant now = NOON.plusSeconds(5);
         Instant last = ticks.getLast().at();
         assertEquals(new Step.ClockWentBack(Duration.ofSeconds(3_604)), plan.next(last, now));
-        assertEquals(NOON.plusSeconds(2), TickPlan.last(ticks, now));
+        assertEquals(NOON.plusSeconds(2), plan.settledUpTo(ticks, JobStatus.INITIAL, now, now));
         assertEquals(new Step.Run(NOON.plusSeconds(3)), plan.next(NOON.plusSeconds(2), now));
-        assertEquals(now, TickPlan.last(done(NOON.plusSeconds(3_600), 10), now));
+        assertEquals(
+                now,
+                plan.settledUpTo(done(NOON.plusSeconds(3_600), 10), JobStatus.INITIAL.withActiveSince(1), now, now));
     }
 
     @Test
     void nodesWhoseClocksDifferALittleWaitForEachOther() {
         TickPlan plan = plan("* * * * * *", Duration.ofSeconds(8), 10);
-        assertEquals(new Step.Wait(Duration.ofMillis(250)), plan.next(NOON.plusSeconds(2), NOON));
+        assertEquals(new Step.Wait(Duration.ofSeconds(3)), plan.next(NOON.plusSeconds(2), NOON));
         assertEquals(new Step.Wait(Duration.ofMillis(100)), plan.next(NOON, NOON.plusMillis(900)));
     }
 
@@ -151,5 +153,15 @@ class TickPlanTest {
                 Optional.of(
                         Tick.claimed(NOON.plusMillis(300), "c", 1, 7, "n1").ended(Tick.State.DONE, "exit status 0")),
                 Tick.decode(record.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    @Test
+    void aTickThatAWrongClockHasMissedIsForgottenAndEvictsNoRun() {
+        TickPlan plan = plan("0 12 * * *", Duration.ofSeconds(8), 1);
+        Tick missed =
+                Tick.claimed(NOON.plus(Duration.ofDays(30)), "c", 0, 7, "n1").ended(Tick.State.SKIPPED, "");
+        List<Tick> ticks = List.of(done(NOON, 1).getFirst(), missed);
+        assertEquals(List.of(), plan.tooOld(ticks, missed.at().plusSeconds(60)));
+        assertEquals(List.of(missed), plan.tooOld(ticks, NOON));
     }
 }

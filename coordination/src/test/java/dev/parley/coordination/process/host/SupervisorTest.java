@@ -467,4 +467,31 @@ class SupervisorTest {
             return process;
         }
     }
+
+    @Test
+    void theRestartsOfAPredecessorCountWhileTheyAreRecent() {
+        Assignment assignment = new Assignment(
+                "a",
+                "scripted",
+                "{}",
+                7,
+                "n1",
+                RestartPolicy.PERMANENT,
+                new Assignment.Intensity(2, Duration.ofHours(1)),
+                LONG,
+                LONG,
+                Optional.empty(),
+                Map.of());
+        supervisor.start(assignment, TestProcesses.NO_EFFECTS, List.of(Duration.ofHours(2), Duration.ofMinutes(1)));
+        kind.next().exit.complete(new InstanceExit.Failed("boom"));
+        kind.next().exit.complete(new InstanceExit.Failed("boom"));
+        awaitChanges(
+                "a",
+                new Starting(0),
+                new Running(0),
+                new Ended(1, "boom"),
+                new Starting(1),
+                new Running(1),
+                new Failed(1, "boom; reached the restart limit of 2 within 3600000 ms"));
+    }
 }

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three members in one JVM. */
+@Tag("slow")
 final class EnsembleTest {
     @TempDir
     Path directory;

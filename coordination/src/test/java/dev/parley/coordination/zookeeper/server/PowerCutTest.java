@@ -28,10 +28,12 @@ import org.apache.zookeeper.server.SyncRequestProcessor;
 import org.apache.zookeeper.server.ZKDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real server under load, seen after a loss of power at random moments. */
+@Tag("slow")
 final class PowerCutTest {
     private static final long SEED = 20_260_101;
     private static final int CUTS = 200;

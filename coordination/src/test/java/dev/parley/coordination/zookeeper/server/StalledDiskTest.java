@@ -20,10 +20,12 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.zookeeper.CreateMode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three servers, each with a disk that can block the thread that writes the transaction log. */
+@Tag("slow")
 final class StalledDiskTest {
     private static final Duration LIMIT = Duration.ofSeconds(40);
 

@@ -8,6 +8,7 @@ import dev.parley.http.cli.shared.terminal.StartWords;
 import dev.parley.http.cli.shared.terminal.StreamKind;
 import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.node.NameService;
+import dev.parley.store.turns.Turns;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.util.List;
@@ -25,6 +26,7 @@ public final class Main {
         NameService.configure();
         if (arguments.length > 0 && STARTS_NODES.contains(arguments[0])) {
             NameService.retryUnknownNamesSoon();
+            Turns.reserveCarrier();
         }
         // Otherwise picocli searches the jar for Groovy.
         System.setProperty("picocli.disable.closures", "true");

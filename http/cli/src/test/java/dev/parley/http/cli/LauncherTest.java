@@ -42,6 +42,48 @@ final class LauncherTest {
     }
 
     @Test
+    void itFindsTheJdksOfMacOsAndSdkman() throws Exception {
+        Map<String, String> environment =
+                Map.of("HOME", directory.toString(), "JAVA_HOME", jdk("17.0.9").toString(), "SDKMAN_DIR", "");
+        // These versions are newer than any real JDK of this machine.
+        int version = 98;
+        for (String place :
+                List.of(".sdkman/candidates/java/tem", "Library/Java/JavaVirtualMachines/tem.jdk/Contents/Home")) {
+            Path home = directory.resolve(place);
+            Files.createDirectories(home.getParent());
+            Files.move(jdk(version++ + ".0.1"), home);
+
+            assertEquals(List.of(home.toString()), run(0, environment, "--print-build-jdk"));
+        }
+    }
+
+    @Test
+    void aBuildUsesJavaHomeUnlessThatHasNoCompiler() throws Exception {
+        Path newest =
+                Files.createDirectories(directory.resolve("candidates/java")).resolve("tem");
+        Files.move(jdk("99.0.1"), newest);
+        Path chosen = jdk("21.0.1");
+        Map<String, String> environment = Map.of("SDKMAN_DIR", directory.toString(), "JAVA_HOME", chosen.toString());
+
+        assertEquals(List.of(chosen.toString()), run(0, environment, "--print-build-jdk"));
+        Files.delete(chosen.resolve("bin/javac"));
+        assertEquals(List.of(newest.toString()), run(0, environment, "--print-build-jdk"));
+    }
+
+    @Test
+    void macOsGetsNeitherALocaleNorAnOptionThatItLacks() throws Exception {
+        jar();
+        String trim = "-XX:TrimNativeHeapInterval=60000";
+
+        List<String> words =
+                run(0, Map.of("PARLEY_JAVA_HOME", jdk("21.0.1").toString(), "OSTYPE", "darwin24", "LC_ALL", "C"), "kv");
+
+        assertEquals("LC_ALL=en_US.UTF-8", words.getLast());
+        assertFalse(words.contains(trim));
+        assertTrue(words("", "kv").contains(trim));
+    }
+
+    @Test
     void itBecomesTheJvmWithTheJarAndTheWordsGiven() throws Exception {
         Path jar = jar();
 
@@ -258,6 +300,8 @@ final class LauncherTest {
         Path home = directory.resolve("jdk " + version);
         Files.createDirectories(home.resolve("bin"));
         Files.writeString(home.resolve("release"), "JAVA_VERSION=\"" + version + "\"\n");
+        backdate(home.resolve("release"));
+        executable(home.resolve("bin/javac"), "");
         executable(home.resolve("bin/java"), """
             #!/bin/sh
             for word; do
@@ -288,6 +332,10 @@ final class LauncherTest {
         // Writing it again would truncate it under a shell that is still reading it.
         if (!Files.exists(script)) {
             executable(script, Files.readString(Path.of("../..", "parley")));
+            Files.createDirectories(directory.resolve(".mvn/build"));
+            for (String helper : List.of(".mvn/build/checkout", ".mvn/build/lock")) {
+                executable(directory.resolve(helper), Files.readString(Path.of("../..", helper)));
+            }
         }
         var command = new java.util.ArrayList<>(asUser);
         command.add(script.toString());
@@ -296,6 +344,8 @@ final class LauncherTest {
         builder.environment()
                 .keySet()
                 .removeIf(name -> name.endsWith("JAVA_OPTIONS") || name.equals("JAVA_TOOL_OPTIONS"));
+        // The launcher then takes the same decisions on every system.
+        builder.environment().put("OSTYPE", "linux-gnu");
         builder.environment().putAll(environment);
         return builder.start();
     }

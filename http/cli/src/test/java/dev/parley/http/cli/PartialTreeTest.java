@@ -10,10 +10,12 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /** A command line builds only the commands that it names, and a user cannot tell. */
+@Tag("slow")
 final class PartialTreeTest {
     private final Terminal terminal = Terminal.of(
             InputStream.nullInputStream(),

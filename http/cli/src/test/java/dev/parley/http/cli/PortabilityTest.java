@@ -30,10 +30,12 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands for a developer's laptop, on a file system with Windows' paths and without POSIX attributes. */
+@Tag("slow")
 final class PortabilityTest {
     private static final Pattern NEEDS_UNIX = Pattern.compile(
             "/proc/|/dev/(?!parley)|/bin/|attribute/Posix|getFileStore|java/lang/ProcessBuilder|cli/shared/child/");

@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,6 +114,7 @@ final class TypedCommandTest {
     }
 
     @Test
+    @Tag("extended") // macOS has no /dev/full.
     void whatCannotBeWrittenIsAnErrorOfEveryCommand() throws IOException {
         run("kv", "put", "k", "hello");
         for (String command : List.of("kv get k", "kv get k --json", "kv ls", "status", "kv put k 2", "--help")) {
@@ -287,8 +289,10 @@ final class TypedCommandTest {
     @Test
     void aProgramWhoseLockIsLostIsEnded() throws Exception {
         Path began = directory.resolve("began");
+        // Java reports the exit of a process through the common pool, which may have only one thread.
         var running = CompletableFuture.supplyAsync(
-                () -> run("lock", "nightly", "--ttl", "10s", "--", "sh", "-c", "touch " + began + "; exec sleep 60"));
+                () -> run("lock", "nightly", "--ttl", "10s", "--", "sh", "-c", "touch '" + began + "'; exec sleep 60"),
+                Thread.ofPlatform().daemon()::start);
         await().until(() -> Files.exists(began));
 
         node.submit(new LeaseCommand.RevokeLease(1));

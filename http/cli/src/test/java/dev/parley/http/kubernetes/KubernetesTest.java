@@ -26,10 +26,12 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What schemas cannot say: the manifests fit together, and to the program, the image and the documented commands. */
+@Tag("extended") // The pods' scripts need Linux.
 final class KubernetesTest {
     private static final Pattern METRIC = Pattern.compile("parley_[a-z_]+");
 

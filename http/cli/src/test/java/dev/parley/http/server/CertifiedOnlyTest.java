@@ -28,10 +28,12 @@ import javax.net.ssl.SSLContext;
 import org.eclipse.jetty.http.HttpFields;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that requires certificates of its clients. */
+@Tag("slow")
 final class CertifiedOnlyTest {
     private static final String REFUSED = "certificate-required";
     private static final String UPGRADE = "Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n"

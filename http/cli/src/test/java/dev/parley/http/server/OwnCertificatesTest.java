@@ -38,10 +38,12 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node whose certificates come from other tools: three files and one CA for everybody, as kubeadm makes them. */
+@Tag("slow")
 final class OwnCertificatesTest {
     @TempDir
     Path directory;

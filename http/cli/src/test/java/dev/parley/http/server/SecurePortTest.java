@@ -36,10 +36,12 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One port serves every protocol, over TLS and, until it is required, in plain text. */
+@Tag("slow")
 final class SecurePortTest {
     @TempDir
     static Path pki;

@@ -28,6 +28,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The file that holds the last state which one binding applied. A cache that cannot be read or written causes a warning and no failure,
  * because the program can run without it. Thread-safe.
+ *
+ * <p>A program that uses some values only when it starts can accept a state with which it cannot start. For such a program, the file also
+ * holds the state of the last successful start, and notes each attempt with another stable state beforehand, because the attempt may kill the
+ * process.
  */
 public final class BindingCache {
     private static final System.Logger LOG = System.getLogger(BindingCache.class.getName());
@@ -37,9 +41,37 @@ public final class BindingCache {
     private final @Nullable Path file;
 
     private final String subject;
-    private @Nullable BoundState written;
-    private @Nullable BoundState newest;
+    private @Nullable Contents written;
+    private Contents contents = new Contents(null, null, null);
+
+    /** What the file must hold if the current start fails. Null unless {@link #beginStart} was called. */
+    private @Nullable Contents beforeStart;
+
+    private boolean hasStored;
     private boolean isSuspended;
+    private boolean hasStartFailed;
+
+    /** @param started the stable state of the last successful start */
+    private record Contents(
+            @Nullable BoundState newest,
+            @Nullable BoundState started,
+            @Nullable Attempt attempt) {}
+
+    /** A start that has not succeeded, with the digest of its values. */
+    private record Attempt(String digest, long pid) {
+        static Attempt with(BoundState state) {
+            byte[] values =
+                    VerbatimJson.write(JsonNodeFactory.instance.arrayNode().addAll(state.fragments()));
+            return new Attempt(
+                    BoundState.digest(values), ProcessHandle.current().pid());
+        }
+
+        /** Another instance may share the file and still be starting. In a container, each start has the same process id. */
+        boolean hasFailedLike(Attempt next) {
+            return digest.equals(next.digest)
+                    && (pid == next.pid || ProcessHandle.of(pid).isEmpty());
+        }
+    }
 
     /** @param subject identifies the binding across restarts of the program */
     public BindingCache(Optional<Path> directory, String subject) {
@@ -50,14 +82,23 @@ public final class BindingCache {
         this.subject = subject;
     }
 
-    public Optional<BoundState> load() {
+    public synchronized Optional<BoundState> load() {
         if (file == null) {
             return Optional.empty();
         }
         try {
             JsonNode json = VerbatimJson.parse(Files.readAllBytes(file));
             if (json.path("format").asInt() == FORMAT && json.path("fragments").isArray()) {
-                return Optional.of(decode(json));
+                JsonNode attempt = json.path("attempt");
+                contents = new Contents(
+                        decode(json),
+                        json.has("started") ? decode(json.path("started")) : null,
+                        attempt.isObject()
+                                ? new Attempt(
+                                        attempt.path("digest").asText(),
+                                        attempt.path("pid").asLong())
+                                : null);
+                return Optional.ofNullable(contents.newest());
             }
             LOG.log(Level.WARNING, "ignoring " + file + ", which is damaged or was written by a later version");
         } catch (NoSuchFileException firstStart) {
@@ -68,15 +109,67 @@ public final class BindingCache {
         return Optional.empty();
     }
 
-    /** Replaces the file atomically, so that a crash leaves either the old state or the new one. */
+    /**
+     * Notes that the program is about to start.
+     *
+     * @param stable the state to start with, unless it belongs to a roll-out, which a failed start rejects
+     * @return the state to start with instead, if the previous start has failed with these values
+     */
+    public synchronized Optional<BoundState> beginStart(Optional<BoundState> stable) {
+        if (beforeStart != null) {
+            return Optional.empty();
+        }
+        BoundState started = contents.started() == null ? contents.newest() : contents.started();
+        contents = new Contents(contents.newest(), started, contents.attempt());
+        beforeStart = contents;
+        if (started == null
+                || stable.isEmpty()
+                || started.fragments().equals(stable.get().fragments())) {
+            return Optional.empty();
+        }
+        Attempt attempt = Attempt.with(stable.get());
+        boolean hasFailed = contents.attempt() != null && contents.attempt().hasFailedLike(attempt);
+        // The values may not have been the cause, so failing starts alternate between both states.
+        beforeStart = new Contents(contents.newest(), started, hasFailed ? null : attempt);
+        write(beforeStart);
+        return hasFailed ? Optional.of(started) : Optional.empty();
+    }
+
+    /** The program has started with these stable values. */
+    public synchronized void started(BoundState state) {
+        BoundState newest = contents.newest();
+        write(new Contents(newest == null || newest.revision() <= state.revision() ? state : newest, state, null));
+    }
+
+    /** Reverts the file to what it held when the start began, and leaves it at that. */
+    public synchronized void startFailed() {
+        if (beforeStart != null) {
+            write(beforeStart);
+            hasStartFailed = true;
+        }
+    }
+
     public synchronized void store(BoundState state) {
-        newest = state;
-        if (file == null || isSuspended || state.equals(written)) {
+        write(new Contents(state, contents.started(), null));
+    }
+
+    /** Replaces the file atomically, so that a crash leaves either the old contents or the new ones. */
+    private void write(Contents next) {
+        if (hasStartFailed) {
+            return;
+        }
+        contents = next;
+        hasStored = true;
+        if (file == null || isSuspended || next.equals(written)) {
             return;
         }
         try {
-            replace(file, VerbatimJson.write(encode(state)));
-            written = state;
+            if (next.newest() != null) {
+                replace(file, VerbatimJson.write(encode(next.newest(), next.started(), next.attempt())));
+            } else if (written != null) {
+                Files.deleteIfExists(file);
+            }
+            written = next;
         } catch (IOException failure) {
             LOG.log(Level.WARNING, "cannot write the cache " + file + ": " + failure);
         }
@@ -85,8 +178,8 @@ public final class BindingCache {
     /** Writes the file again after {@link #suspend}. */
     public synchronized void resume() {
         isSuspended = false;
-        if (newest != null) {
-            store(newest);
+        if (hasStored) {
+            write(contents);
         }
     }
 
@@ -130,7 +223,18 @@ public final class BindingCache {
                 : new FileAttribute<?>[0];
     }
 
-    private JsonNode encode(BoundState state) {
+    private JsonNode encode(BoundState newest, @Nullable BoundState started, @Nullable Attempt attempt) {
+        ObjectNode json = encode(newest);
+        if (started != null && !started.fragments().equals(newest.fragments())) {
+            json.set("started", encode(started));
+        }
+        if (attempt != null) {
+            json.putObject("attempt").put("digest", attempt.digest()).put("pid", attempt.pid());
+        }
+        return json;
+    }
+
+    private ObjectNode encode(BoundState state) {
         ObjectNode json = JsonNodeFactory.instance
                 .objectNode()
                 .put("format", FORMAT)

@@ -22,6 +22,9 @@ public final class ChangeFeed implements AutoCloseable {
     private final String target;
     private long delivered;
 
+    /** The log that the revisions belong to. Nodes up to version 1.2 do not name it. */
+    private Optional<String> log = Optional.empty();
+
     /** The number of streams in a row that ended without an event. */
     private int failures;
 
@@ -58,6 +61,7 @@ public final class ChangeFeed implements AutoCloseable {
     private List<JsonNode> openNow(String parameter, RequestTimeouts timeouts) {
         long began = System.nanoTime();
         for (int attempt = 1; ; attempt++) {
+            log = Optional.empty();
             connect(parameter, timeouts);
             List<JsonNode> items = new ArrayList<>();
             for (SseConnection.Event event = read(); event != null; event = read()) {
@@ -92,7 +96,8 @@ public final class ChangeFeed implements AutoCloseable {
                 delivered = Math.max(delivered, Long.parseLong(event.id()));
             } else if (event.name().equals("lagged")) {
                 close();
-                throw compacted(data(event).path("compacted_revision").asLong());
+                long first = data(event).path("compacted_revision").asLong();
+                throw compacted(first, "The history before revision " + first + " was compacted");
             } else if (event.name().isEmpty() && Long.parseLong(event.id()) > delivered) {
                 delivered = Long.parseLong(event.id());
                 return Optional.of(data(event));
@@ -119,8 +124,7 @@ public final class ChangeFeed implements AutoCloseable {
     }
 
     /** The refusal that a node would give to a watch that begins before this revision. */
-    private static RequestFailure compacted(long revision) {
-        String title = "The history before revision " + revision + " was compacted";
+    private static RequestFailure compacted(long revision, String title) {
         ObjectNode problem = JsonNodeFactory.instance
                 .objectNode()
                 .put("type", "urn:parley:problem:compacted")
@@ -155,10 +159,24 @@ public final class ChangeFeed implements AutoCloseable {
 
     private void connect(String parameter, RequestTimeouts timeouts) {
         if (!closed) {
-            stream = new SseConnection(failover, target + parameter, timeouts);
+            var opened = new SseConnection(failover, target + parameter, timeouts);
+            requireSameLog(opened);
+            stream = opened;
         }
         if (closed) {
             close();
+        }
+    }
+
+    private void requireSameLog(SseConnection opened) {
+        Optional<String> named = opened.headers().firstValue("Parley-Log");
+        if (log.isEmpty()) {
+            log = named;
+        } else if (named.isPresent() && !named.equals(log)) {
+            opened.close();
+            throw compacted(
+                    opened.headers().firstValueAsLong("Parley-Revision").orElse(0),
+                    "The watch cannot resume, because the cluster's data has been replaced");
         }
     }
 

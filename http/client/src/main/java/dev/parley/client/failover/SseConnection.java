@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
+import java.net.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
 
 /** One connection that delivers server-sent events. One thread reads from it, and any thread may close it. */
@@ -13,6 +14,7 @@ public final class SseConnection implements AutoCloseable {
     /** The name and the id are empty if the event has none. */
     public record Event(String name, String id, String data) {}
 
+    private final HttpHeaders headers;
     private final InputStream body;
     private final BufferedReader lines;
 
@@ -20,8 +22,14 @@ public final class SseConnection implements AutoCloseable {
     public SseConnection(Failover failover, String target, RequestTimeouts timeouts) {
         // A client that accepts nothing but events would receive a 503 as an event rather than as an error.
         ClientRequest request = ClientRequest.get(target).with("Accept", "text/event-stream, application/json;q=0.5");
-        body = failover.open(request, timeouts).stream();
+        NodeResponse response = failover.open(request, timeouts);
+        headers = response.headers();
+        body = response.stream();
         lines = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8));
+    }
+
+    HttpHeaders headers() {
+        return headers;
     }
 
     /**

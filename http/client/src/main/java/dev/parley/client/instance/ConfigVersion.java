@@ -28,6 +28,9 @@ public final class ConfigVersion {
     /** A 304 replaces it, because it also carries the node's receipt for the reports. */
     volatile String etag;
 
+    /** Is set when the program accepts the values. */
+    volatile RestartNeed restart = RestartNeed.NONE;
+
     public ConfigVersion(
             Origin origin,
             String etag,

@@ -107,6 +107,11 @@ public final class InstanceSession<T extends InstanceConfig> {
         return machine.needsCheck();
     }
 
+    public synchronized void accepted(ConfigVersion version, RestartNeed restart) {
+        version.restart = restart;
+        accepted(version);
+    }
+
     public synchronized void accepted(ConfigVersion version) {
         machine.accepted(version);
         changed();

@@ -166,7 +166,9 @@ final class LegacyReports {
         if (trial.isOver) {
             return;
         }
-        boolean isRunning = poll.version() != null && poll.version().rollouts.contains(rollout);
+        boolean isRunning = poll.version() != null
+                && poll.version().rollouts.contains(rollout)
+                && !poll.version().restart.isOnTrial();
         String status =
                 switch (poll.verdict()) {
                     case HEALTHY -> isRunning ? "healthy" : "trying";

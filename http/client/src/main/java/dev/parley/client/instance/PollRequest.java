@@ -11,6 +11,7 @@ import java.util.TreeMap;
 /** A {@link Poll} as an HTTP request. */
 public final class PollRequest {
     private static final String VERDICT = "Parley-Verdict";
+    private static final String RESTART = "Parley-Restart";
 
     /** A proxy that refused a longer header would hold up the rejection, and with it all later changes. */
     private static final int REASON_BYTES_MAX = 4_000;
@@ -51,11 +52,29 @@ public final class PollRequest {
         if (running != null && running.origin == Origin.POLL) {
             headers.put("Parley-Running", running.etag);
         }
+        if (running != null
+                && running == poll.version()
+                && !running.restart.names().isEmpty()) {
+            addRestart(running.restart, headers);
+        }
         if (!hold.isZero()) {
             headers.put("Prefer", "wait=" + hold.toSeconds());
         }
         headers.values().removeIf(String::isEmpty);
         return poll.withEnding(new ClientRequest("GET", target, headers, new byte[0], ClientRequest.Effect.READ));
+    }
+
+    /** A node of 1.2 ignores the names. It sees an instance that is still trying, and lists it as behind with the reason. */
+    private void addRestart(RestartNeed restart, Map<String, String> headers) {
+        boolean isHealthy = poll.verdict() == Verdict.HEALTHY;
+        if (isHealthy) {
+            headers.put(RESTART, ClientRequest.encode(restart.text()));
+        }
+        if (poll.verdict() == Verdict.TRYING || (isHealthy && restart.isOnTrial())) {
+            headers.put(VERDICT, "trying");
+            headers.put("Parley-Reason", encodeReason("needs a restart for " + restart.text()));
+            headers.remove("Parley-Running");
+        }
     }
 
     private static String encodeReason(String reason) {
@@ -65,6 +84,8 @@ public final class PollRequest {
 
     /** The check is no longer fresh after a failover. The retry does not wait, so that the next check follows at once. */
     public ClientRequest forRetry(ClientRequest request) {
-        return poll.needsFreshCheck() ? request.with(VERDICT, "trying").without("Prefer") : request;
+        return poll.needsFreshCheck()
+                ? request.with(VERDICT, "trying").without(RESTART).without("Prefer")
+                : request;
     }
 }

@@ -46,6 +46,10 @@ public final class MemoryCluster {
         clockOffset = clockOffset.plus(time);
     }
 
+    public synchronized void declarePlugInKinds(List<String> kinds) {
+        registry.declarePlugInKinds(kinds);
+    }
+
     public synchronized void expireLeases() {
         leases.expireAll();
         notifyAll();
@@ -89,7 +93,7 @@ public final class MemoryCluster {
         if (replay != null) {
             return replay;
         }
-        leases.checkFence(request.header("Parley-Fence"));
+        leases.checkFences(request.header("Parley-Fence"));
         MemoryResponse response = route(request).with("Parley-Revision", revision.get());
         if (!key.isEmpty()) {
             replays.put(key, response);

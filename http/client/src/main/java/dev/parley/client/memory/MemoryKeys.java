@@ -22,6 +22,8 @@ final class MemoryKeys {
     MemoryResponse serve(MemoryRequest request) {
         ObjectNode query = request.parameters();
         if (!request.rest().isEmpty()) {
+            MemoryRules.checkKey(request.rest());
+            MemoryRules.checkValue(request.raw().body());
             query.put("key", request.rest());
         } else if (!query.has("start")
                 && (request.is("GET")
@@ -73,6 +75,7 @@ final class MemoryKeys {
     }
 
     MemoryResponse commit(JsonNode transaction) {
+        MemoryRules.checkTransaction(transaction);
         boolean succeeded = true;
         for (JsonNode comparison : transaction.path("compare")) {
             succeeded &= holds(comparison, keys.get(comparison.path("key").asText()));

@@ -38,7 +38,7 @@ final class MemoryLeases {
         leases.put(
                 id,
                 new Lease(
-                        MemoryRequest.duration(fields.path("ttl")),
+                        MemoryRules.checkTtl(MemoryRequest.duration(fields.path("ttl"))),
                         System.nanoTime(),
                         lock,
                         fields.path("value").asText()));
@@ -51,10 +51,12 @@ final class MemoryLeases {
         }
     }
 
-    void checkFence(String fence) {
-        String[] parts = fence.split(":", 2);
-        if (!fence.isEmpty() && !holder(parts[0]).equals(parts[1])) {
-            throw new MemoryRefusal(409, "fenced");
+    void checkFences(String header) {
+        for (String fence : header.split(",", -1)) {
+            String[] parts = fence.split(":", 2);
+            if (!fence.isEmpty() && (parts.length < 2 || !holder(parts[0]).equals(parts[1]))) {
+                throw new MemoryRefusal(409, "fenced");
+            }
         }
     }
 
@@ -78,6 +80,8 @@ final class MemoryLeases {
     MemoryResponse serveLock(MemoryRequest request, String fencePrefix, MemoryCluster cluster)
             throws InterruptedException {
         String[] path = request.rest().split("/", -1);
+        // The name is checked before it is decoded, because an encoded slash belongs to it.
+        MemoryRules.checkName(request.raw().target().split("[/?]", -1)[3], 400, "malformed-path");
         String lock = fencePrefix + path[0];
         if (request.is("POST")) {
             return acquire(request, lock, cluster);
@@ -92,6 +96,7 @@ final class MemoryLeases {
     private MemoryResponse acquire(MemoryRequest request, String lock, MemoryCluster cluster)
             throws InterruptedException {
         JsonNode claim = request.json();
+        MemoryRules.checkCandidate(claim.path("value").asText());
         String id = claim.has("lease") ? claim.path("lease").asText() : grant(claim, lock);
         Duration wait = MemoryRequest.duration(claim.path("wait"));
         boolean isLastRound = wait.compareTo(request.hold()) <= 0;

@@ -15,7 +15,9 @@ final class MemoryRefusal extends RuntimeException {
 
     MemoryRefusal(int status, String type, ObjectNode problem) {
         super(type);
-        problem.put("type", type).put("title", type).put("detail", "The in-memory cluster refused the request.");
+        problem.put("type", type)
+                .put("title", type)
+                .put("detail", problem.path("detail").asText("The in-memory cluster refused the request."));
         response = MemoryResponse.of(status, VerbatimJson.write(problem));
     }
 }

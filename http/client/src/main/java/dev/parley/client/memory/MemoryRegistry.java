@@ -4,12 +4,22 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Serves the members of groups, and supervised singletons, which stay pending because there is no node to run them. */
 final class MemoryRegistry {
     private final Map<String, JsonNode> membersByPath = new HashMap<>();
     private final Map<String, JsonNode> singletons = new HashMap<>();
+    private final Set<String> kinds = new TreeSet<>(Set.of("callback", "command", "cron", "heartbeat"));
+    private boolean knowsAllKinds;
+
+    void declarePlugInKinds(List<String> plugInKinds) {
+        kinds.addAll(plugInKinds);
+        knowsAllKinds = true;
+    }
 
     MemoryResponse serveGroup(MemoryRequest request) {
         if (request.is("GET")) {
@@ -39,9 +49,16 @@ final class MemoryRegistry {
     MemoryResponse serveSingleton(MemoryRequest request) {
         JsonNode specification = request.json();
         String name = specification.path("name").asText(request.rest());
-        if (request.is("POST")
-                && !singletons.computeIfAbsent(name, absent -> specification).equals(specification)) {
-            throw new MemoryRefusal(409, "name-taken");
+        if (request.is("POST")) {
+            MemoryRules.checkName(name, 422, "specification-faulty");
+            MemoryRules.require(
+                    !knowsAllKinds || kinds.contains(specification.path("kind").asText()),
+                    422,
+                    "specification-faulty",
+                    "The kind must be one of " + String.join(", ", kinds) + ".");
+            if (!singletons.computeIfAbsent(name, absent -> specification).equals(specification)) {
+                throw new MemoryRefusal(409, "name-taken");
+            }
         }
         if (!singletons.containsKey(name)) {
             throw new MemoryRefusal(404, "no-such-process");

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.client.instance.ConfigVersion.Origin;
 import dev.parley.client.instance.Poll.Verdict;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -228,5 +229,20 @@ class InstanceMachineTest {
             assertEquals(owed.isEmpty() && !isLeaving, isOffered, seed);
             offered = isOffered ? version : offered;
         }
+    }
+
+    @Test
+    void aNodeThatIgnoresRestartsIsNeverToldThatTheirValuesAreHealthy() {
+        ConfigVersion canary = version("a", false);
+        var request =
+                new PollRequest(new Poll(Verdict.HEALTHY, canary, canary, "", Set.of(), false), "s", Duration.ZERO);
+
+        canary.restart = new RestartNeed(List.of("url"), true);
+        assertEquals("trying", request.to("/").headers().get("Parley-Verdict"));
+        assertEquals("url", request.to("/").headers().get("Parley-Restart"));
+        assertFalse(request.forRetry(request.to("/")).headers().containsKey("Parley-Restart"));
+
+        canary.restart = new RestartNeed(List.of("url"), false);
+        assertEquals("healthy", request.to("/").headers().get("Parley-Verdict"));
     }
 }

@@ -12,6 +12,7 @@ import dev.parley.http.server.AddressUnavailable;
 import dev.parley.http.server.ParleyHttp;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** Where a node listens, and by which names it is addressed. */
 record HttpPort(NodeConfig config, String version) {
@@ -29,7 +30,12 @@ record HttpPort(NodeConfig config, String version) {
 
     /** @throws StartFailure when another program has the port */
     ParleyHttp listen(
-            String node, ClusterAccess cluster, NodeServices services, AuditWriter audit, EnforcementMark mark) {
+            String node,
+            ClusterAccess cluster,
+            NodeServices services,
+            AuditWriter audit,
+            EnforcementMark mark,
+            CompletableFuture<?> mayServeGrpc) {
         var http = new HttpConfig(
                         config.http().address(),
                         config.http().port(),
@@ -50,7 +56,7 @@ record HttpPort(NodeConfig config, String version) {
                         config.http().opensMetrics(),
                         config.tls().filter(TlsSettings::commonNameAsUser).isPresent()));
         try {
-            return ParleyHttp.listen(http, services, audit, mark);
+            return ParleyHttp.listen(http, services, audit, mark, mayServeGrpc);
         } catch (AddressUnavailable unavailable) {
             boolean isMain = unavailable.port() == config.http().port();
             String flag = isMain ? "--port" : "--etcd.port";

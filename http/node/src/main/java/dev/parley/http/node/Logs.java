@@ -32,6 +32,9 @@ import org.slf4j.LoggerFactory;
 public final class Logs extends ContextAwareBase implements Configurator {
     private static final int FILES_KEPT = 3;
 
+    /** The system property that is true when the jar runs ZooKeeper's own main class instead of a node. */
+    private static final String ZOOKEEPER_ONLY = "parley.zookeeper-only";
+
     /** Libraries that talk much; only what is wrong is of interest. */
     private static final List<String> LOUD =
             List.of("org.apache.zookeeper", "org.apache.curator", "org.eclipse.jetty", "io.javalin", "io.netty");
@@ -51,7 +54,16 @@ public final class Logs extends ContextAwareBase implements Configurator {
         stderr.setTarget("System.err");
         start(context, stderr, new LogLines("-", false));
         attach(context, stderr, Level.WARN);
+        if (Boolean.getBoolean(ZOOKEEPER_ONLY)) {
+            showQuorum(context, stderr);
+        }
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+    }
+
+    /** A separate server has no node that reports its elections and lost connections, so the server's own lines must stay. */
+    private static void showQuorum(LoggerContext context, Appender<ILoggingEvent> appender) {
+        appender.clearAllFilters();
+        context.getLogger("org.apache.zookeeper.server.quorum.QuorumPeer").setLevel(Level.INFO);
     }
 
     /** From here on, the lines of this process pass through a queue to where the node's configuration says. */

@@ -164,11 +164,12 @@ public final class Node implements AutoCloseable {
         long delayed = parts.runtime().nanos() - begun;
         parts.runtime().stop().of(parts.stopDelay().minusNanos(delayed));
         parts.monitor().close();
-        parts.runtime().replica().close();
         // Slow processes use up the time for requests, which have been served meanwhile.
         Duration rest = ParleyHttp.STOP_PATIENCE.minusNanos(
                 Math.max(parts.stopDelay().toNanos(), delayed - STOP_AFTER_PROCESSES_WITHIN.toNanos()));
         parts.http().close(rest.compareTo(LAST_REQUESTS) > 0 ? rest : LAST_REQUESTS);
+        // Any earlier, etcd's streams would end with "no leader", after which their clients give up.
+        parts.runtime().replica().close();
         parts.auditRoots().end();
         parts.runtime().stop().end();
         awaitEnd(parts.joined());

@@ -235,8 +235,9 @@ final class NodeAssembly {
                 HookClient.of(outgoing, config, environment),
                 clocks());
 
+        CompletableFuture<Void> mayServeGrpc = HandshakeDelay.start(runtime, progress::isConnected);
         // Both take their time, and neither needs the other to begin.
-        StartTask.run("listen", http, () -> runtime.own(port.listen(id, cluster, services, audit, mark)));
+        StartTask.run("listen", http, () -> runtime.own(port.listen(id, cluster, services, audit, mark, mayServeGrpc)));
         try {
             agreed.open(progress, server, voters, board, gossip, http, monitor::mustEnd);
             agreed.startLoops(board.events(), gossip, outgoing);

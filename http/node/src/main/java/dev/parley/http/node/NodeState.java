@@ -105,6 +105,11 @@ record NodeState(
     }
 
     @Override
+    public OptionalInt formatLevelMax() {
+        return setup.config().storage().formatLevelMax();
+    }
+
+    @Override
     public long logBytesMax() {
         return progress.logBytesMax();
     }

@@ -9,6 +9,7 @@ import dev.parley.store.storage.StateView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -53,6 +54,11 @@ final class OfflineReplica implements Replica {
     @Override
     public Optional<StateView> view() {
         return Optional.of(store.view());
+    }
+
+    @Override
+    public Optional<UUID> log() {
+        return store.log();
     }
 
     @Override

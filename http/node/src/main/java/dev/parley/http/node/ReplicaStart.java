@@ -148,6 +148,7 @@ final class ReplicaStart {
         var waiting = ReplicaConfig.Waiting.DEFAULT;
         return ReplicaConfig.of(setup.self().node(), url)
                 .withExpectedNodes(setup.config().zookeeper().expectedNodes())
+                .withFormatLevelMax(setup.config().storage().formatLevelMax())
                 .withLogBytesMax(logBytesMax)
                 .withHistory(new ReplicaConfig.History(
                         setup.config().history().age(), setup.config().history().revisions()))

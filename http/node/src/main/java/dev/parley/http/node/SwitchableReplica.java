@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -238,6 +239,11 @@ final class SwitchableReplica implements Replica {
     @Override
     public Optional<LogTail> logTail() {
         return behind().logTail();
+    }
+
+    @Override
+    public Optional<UUID> log() {
+        return behind().log();
     }
 
     @Override

@@ -132,6 +132,7 @@ class EtcdCasesTest {
     }
 
     @Test
+    @Tag("slow")
     void noDamagedRequestIsAFault() throws IOException {
         SplittableRandom random = new SplittableRandom(5);
         try (TestServer server = TestServer.start()) {

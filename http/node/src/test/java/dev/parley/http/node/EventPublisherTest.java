@@ -48,9 +48,11 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @SuppressWarnings("try") // what is opened works by itself
+@Tag("slow")
 final class EventPublisherTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final String KEY = "a key of the operator";

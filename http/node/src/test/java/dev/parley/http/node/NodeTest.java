@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -80,6 +81,7 @@ final class NodeTest {
 
     /** Proxies need a moment until they send requests elsewhere. */
     @Test
+    @Tag("slow")
     void aNodeThatStopsIsNotReadyAndServesForItsDelay() throws Exception {
         int port = TestPorts.free(1);
         var config = NodeConfig.from(new ConfigSources()

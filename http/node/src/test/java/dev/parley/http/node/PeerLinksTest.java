@@ -49,10 +49,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.eclipse.jetty.util.thread.Invocable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Links over HTTP between nodes that have nothing else: no replica, no ZooKeeper. */
+@Tag("slow")
 class PeerLinksTest {
     @TempDir
     Path directory;

@@ -18,9 +18,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Server 1 returns from a pause with writes that the other voters may have forgotten, and finds server 2 elected. */
+@Tag("slow")
 final class QuorumGateTest {
 
     private static final int LEADER = 2;

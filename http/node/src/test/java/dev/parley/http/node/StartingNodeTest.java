@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that has not followed the cluster since its start gives nobody what rights protect. */
+@Tag("slow")
 final class StartingNodeTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String CHAT = "/v1/chat/rooms/board/messages";

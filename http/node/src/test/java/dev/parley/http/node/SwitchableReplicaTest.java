@@ -26,6 +26,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SwitchableReplicaTest {
@@ -109,6 +110,7 @@ class SwitchableReplicaTest {
 
     /** They once looked again and again, and took every thread that serves requests. */
     @Test
+    @Tag("slow")
     void waitingLongPollsLeaveRoomForOtherRequestsWhileZooKeeperIsOutOfReach() throws Exception {
         replica.read("zookeeper", withoutZooKeeper());
         try (TestServer server = TestServer.listen(replica, List.of(), Set.of())) {

@@ -85,6 +85,7 @@ import dev.parley.http.api.plan.ConfigPlanResource;
 import dev.parley.http.api.plan.ConfigRollbackResource;
 import dev.parley.http.api.plan.SecretCopies;
 import dev.parley.http.api.poll.LongPoll;
+import dev.parley.http.api.process.LibraryJobResource;
 import dev.parley.http.api.process.ProcessBatch;
 import dev.parley.http.api.process.ProcessLogs;
 import dev.parley.http.api.process.ProcessResource;
@@ -209,6 +210,7 @@ public final class Routes implements Protocol {
                         stopping,
                         node.internal().secret()),
                 new ProcessResource(node.processes(), processWait),
+                new LibraryJobResource(),
                 new AccessResource(access),
                 new TokenResource(config.cluster(), node.environment()),
                 new TicketResource(access),

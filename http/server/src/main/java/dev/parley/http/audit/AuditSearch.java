@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.audit.AuditPage.Cursor;
+import dev.parley.store.turns.Turns;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -87,6 +88,7 @@ final class AuditSearch {
     }
 
     private void examine(byte[] line) {
+        Turns.step(line.length);
         if (line.length == 0) {
             return;
         }

@@ -6,6 +6,7 @@ import dev.parley.http.message.WaitTime;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * What one call may take.
@@ -15,9 +16,15 @@ import java.util.function.BooleanSupplier;
  * @param heap the call's part of the memory for large requests and answers
  * @param over whether nobody waits for the answer any more, or the node stops; asked by the thread that serves the call
  * @param waits what the call waits for on purpose goes through it
+ * @param whenPossiblyGone takes a listener that runs when the client may have gone, in place of any earlier listener
  */
 public record CallScope(
-        Caller caller, Optional<Duration> deadline, HeapShare.Part heap, BooleanSupplier over, WaitTime waits) {
+        Caller caller,
+        Optional<Duration> deadline,
+        HeapShare.Part heap,
+        BooleanSupplier over,
+        WaitTime waits,
+        Consumer<Runnable> whenPossiblyGone) {
     private static final Duration TIMEOUT_DEFAULT = Duration.ofSeconds(5);
 
     /** Clients that want to wait for ever name the longest time that they know, which is no number of nanoseconds. */
@@ -25,7 +32,7 @@ public record CallScope(
 
     /** For a call whose latency is not measured. */
     public CallScope(Caller caller, Optional<Duration> deadline, HeapShare.Part heap, BooleanSupplier over) {
-        this(caller, deadline, heap, over, new WaitTime(() -> 0));
+        this(caller, deadline, heap, over, new WaitTime(() -> 0), listener -> {});
     }
 
     /** How long the store may take for one step of the call. */

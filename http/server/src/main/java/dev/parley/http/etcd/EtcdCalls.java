@@ -53,7 +53,7 @@ final class EtcdCalls {
                 Empty.getDefaultInstance(),
                 CallNeeds.toRead(Need.ofCluster(Verb.MANAGE)),
                 new SnapshotCalls(node, store)::snapshot));
-        all.addAll(locks(new LockCalls(store, headers, node.environment().nanos())));
+        all.addAll(locks(new LockCalls(store, headers, node)));
         all.addAll(new AuthCalls(store, headers, node.access()).all());
         WatchCalls watches = new WatchCalls(store, headers, node, new SharedEvents());
         all.add(EtcdCall.stream(

@@ -24,6 +24,16 @@ public interface EtcdExchange {
         messages.forEach(this::send);
     }
 
+    /** As {@link #sendAll}, for messages whose memory the caller has taken, including {@link #bytesToSend}. */
+    default void sendReserved(List<? extends Message> messages) {
+        sendAll(messages);
+    }
+
+    /** The memory that {@link #sendReserved} needs besides a message of this size. The default allows for a copy in JSON. */
+    default long bytesToSend(long messageBytes) {
+        return 2 * messageBytes;
+    }
+
     /** Has the one who reads fail with this, now or with the next message. Any thread. */
     void end(EtcdFailure why);
 

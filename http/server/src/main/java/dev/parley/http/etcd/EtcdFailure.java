@@ -105,6 +105,11 @@ public final class EtcdFailure extends RuntimeException {
         return etcd(Code.UNAVAILABLE, "server stopped");
     }
 
+    /** Ends a stream at a stopping node. etcd's Go client repeats a single renewal only if it does not recognize the text as etcd's. */
+    public static EtcdFailure leaving() {
+        return of(Code.UNAVAILABLE, "the node is stopping; continue at another node");
+    }
+
     public static EtcdFailure noLeader() {
         return etcd(Code.UNAVAILABLE, "no leader");
     }

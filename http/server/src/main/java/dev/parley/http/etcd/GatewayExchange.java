@@ -10,6 +10,7 @@ import dev.parley.http.message.Problem;
 import dev.parley.http.message.Request;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -126,6 +127,11 @@ final class GatewayExchange implements EtcdExchange, Answer.Stream {
     @Override
     public void send(Message message) {
         write(result(message, scope.heap()));
+    }
+
+    @Override
+    public void sendReserved(List<? extends Message> messages) {
+        messages.forEach(message -> write(result(message, HeapShare.UNBOUNDED)));
     }
 
     static JsonWriter result(Message message, HeapShare.Part heap) {

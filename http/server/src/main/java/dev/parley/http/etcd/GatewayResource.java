@@ -15,6 +15,8 @@ import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.Request;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.turns.TurnDenied;
+import dev.parley.store.turns.Turns;
 import java.util.List;
 import java.util.Optional;
 
@@ -93,13 +95,19 @@ public final class GatewayResource implements Protocol {
                 Optional.empty(),
                 request.heap(),
                 () -> api.node().watches().isStopping() || request.isClientGone(),
-                request.waits());
+                request.waits(),
+                request::whenClientPossiblyGone);
         try {
             return answer(call, request, scope);
         } catch (EtcdFailure failure) {
             return refusal(failure);
         } catch (Problem problem) {
             return refusal(EtcdFailure.of(problem));
+        } catch (TurnDenied denied) {
+            if (denied.isClientGone()) {
+                throw denied;
+            }
+            return refusal(EtcdFailure.of(HeapShare.full()));
         }
     }
 
@@ -108,6 +116,7 @@ public final class GatewayResource implements Protocol {
         if (sent.size() > HeapShare.UNCOUNTED_BYTES) {
             request.heap().require(2L * sent.size()); // for the message, and the command that is made of it
         }
+        Turns.takeIfLarge(sent.size());
         JsonParser body = JsonMessages.parser(sent.unsafeArray());
         Optional<Message> first = JsonMessages.next(body, call.request());
         first.ifPresent(message -> {

@@ -10,10 +10,13 @@ import dev.parley.http.message.Request.ClientGone;
 import dev.parley.http.message.WebSocketClosing;
 import dev.parley.http.message.WebSocketHandler;
 import dev.parley.http.message.WebSocketSession;
+import dev.parley.store.turns.Turns;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedTransferQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TransferQueue;
@@ -28,6 +31,7 @@ final class GatewaySocket implements WebSocketHandler, EtcdExchange {
     private static final long PATIENCE_MILLIS = 60_000;
 
     private final EtcdCall.Serving.Stream serving;
+    private final Executor inTurns = Turns.continuation();
     private final Message type;
     private final CallScope scope;
     private final WatcherRegistry watches;
@@ -70,7 +74,7 @@ final class GatewaySocket implements WebSocketHandler, EtcdExchange {
     public void opened(WebSocketSession opened) {
         session = Optional.of(opened);
 
-        Thread.ofVirtual().name("parley-etcd-socket").start(() -> serve(opened));
+        Thread.ofVirtual().name("parley-etcd-socket").start(() -> inTurns.execute(() -> serve(opened)));
     }
 
     private void serve(WebSocketSession opened) {
@@ -134,7 +138,16 @@ final class GatewaySocket implements WebSocketHandler, EtcdExchange {
 
     @Override
     public void send(Message message) {
-        if (!send(GatewayExchange.result(message, heap))) {
+        sendOrCut(GatewayExchange.result(message, heap));
+    }
+
+    @Override
+    public void sendReserved(List<? extends Message> messages) {
+        messages.forEach(message -> sendOrCut(GatewayExchange.result(message, HeapShare.UNBOUNDED)));
+    }
+
+    private void sendOrCut(JsonWriter json) {
+        if (!send(json)) {
             session.ifPresent(WebSocketSession::cut); // or who waits for the client's next message would not notice
             throw new ClientGone(new IOException("the client has stopped reading"));
         }

@@ -28,7 +28,7 @@ record HealthCalls(EtcdNode node) {
 
     /** Sends the status and then each change of it, until the client cancels the call or the node stops. */
     private void watch(HealthCheckRequest request, EtcdExchange exchange) {
-        Patience patience = new Patience(exchange.scope(), node.environment().nanos());
+        Patience patience = new Patience(exchange.scope(), node);
         ServingStatus sent = ServingStatus.UNKNOWN;
         while (true) {
             ServingStatus status = status(request);

@@ -70,6 +70,18 @@ final class LeaseCalls {
     /** Clients keep all their leases alive by one stream. A lease that is not there is an answer without a ttl. */
     void keepAlive(EtcdExchange exchange) {
         AnswersInOrder answers = new AnswersInOrder(exchange);
+        try {
+            renewAll(exchange, answers);
+        } catch (EtcdFailure ended) {
+            if (exchange.scope().over().getAsBoolean()) {
+                answers.await(); // A stopping node finishes the renewals that it has accepted.
+            }
+            throw ended;
+        }
+        answers.await();
+    }
+
+    private void renewAll(EtcdExchange exchange, AnswersInOrder answers) {
         Optional<LeaseKeepAliveRequest> request = exchange.next(LeaseKeepAliveRequest.getDefaultInstance());
         while (request.isPresent()) {
             long lease = request.get().getID();
@@ -79,7 +91,6 @@ final class LeaseCalls {
             answers.add(result.thenApply(decided -> kept(lease, decided)));
             request = exchange.next(LeaseKeepAliveRequest.getDefaultInstance());
         }
-        answers.await();
     }
 
     private LeaseKeepAliveResponse kept(long lease, Result result) {

@@ -26,7 +26,6 @@ import dev.parley.store.watch.WatchCursor;
 import dev.parley.store.watch.WatchCursor.Step;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** The services {@code Lock} and {@code Election}. Their failures have no code of their own, unless a right is missing. */
@@ -36,14 +35,13 @@ final class LockCalls {
 
     private final StateAccess store;
     private final Headers headers;
-    private final LongSupplier nanos;
+    private final EtcdNode node;
     private final WaitingKeys queue;
 
-    /** @param nanos a monotonic clock */
-    LockCalls(StateAccess store, Headers headers, LongSupplier nanos) {
+    LockCalls(StateAccess store, Headers headers, EtcdNode node) {
         this.store = store;
         this.headers = headers;
-        this.nanos = nanos;
+        this.node = node;
         this.queue = new WaitingKeys(store);
     }
 
@@ -61,7 +59,7 @@ final class LockCalls {
     LockResponse lock(LockRequest request, CallScope scope) {
         return withoutCode(() -> {
             Bytes name = KeyRequests.bytes(request.getName());
-            Patience patience = new Patience(scope, nanos);
+            Patience patience = new Patience(scope, node);
             WaitingKey waiting = queue.take(name, request.getLease(), Bytes.EMPTY, patience);
             long revision = queue.await(waiting, patience);
             return LockResponse.newBuilder()
@@ -84,7 +82,7 @@ final class LockCalls {
         return withoutCode(() -> {
             Bytes name = KeyRequests.bytes(request.getName());
             Bytes value = KeyRequests.bytes(request.getValue());
-            Patience patience = new Patience(scope, nanos);
+            Patience patience = new Patience(scope, node);
             WaitingKey waiting = queue.take(name, request.getLease(), value, patience);
             queue.await(waiting, patience);
             return CampaignResponse.newBuilder()

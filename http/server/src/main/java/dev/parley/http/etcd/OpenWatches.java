@@ -25,6 +25,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -54,11 +55,12 @@ final class OpenWatches {
     private final Replica replica;
     private final WatchMessages messages;
     private final LongSupplier nanos;
-    private final SharedEvents shared;
+    private final OutgoingEvents outgoing;
     private final HeapShare.Part heap;
     private final Duration progressInterval;
     private final Duration restWithProgress;
     private final WatchWaits waits;
+    private final BooleanSupplier closed;
 
     private final Map<Long, OpenWatch> byId = new HashMap<>();
     private final SequencedSet<OpenWatch> awake = new LinkedHashSet<>(2);
@@ -66,18 +68,17 @@ final class OpenWatches {
     private long nextId;
     private boolean progressAsked;
 
-    /** Of the heap, taken for large events that were read since {@link #takeGatheredBytes}. */
-    private long gatheredBytes;
-
     OpenWatches(
             Caller caller,
             Replica replica,
             WatchMessages messages,
             LongSupplier nanos,
-            SharedEvents shared,
+            OutgoingEvents outgoing,
             HeapShare.Part heap,
             Duration progressInterval,
-            WatchWaits.Waker waker) {
+            WatchWaits.Waker waker,
+            BooleanSupplier closed) {
+        this.closed = closed;
         this.progressInterval = progressInterval;
         Duration quarter = progressInterval.dividedBy(4); // a notification is at most so late
         this.restWithProgress = quarter.compareTo(REST) < 0 ? quarter : REST;
@@ -85,7 +86,7 @@ final class OpenWatches {
         this.replica = replica;
         this.messages = messages;
         this.nanos = nanos;
-        this.shared = shared;
+        this.outgoing = outgoing;
         this.heap = heap;
         this.waits = new WatchWaits(replica, nanos, waker);
     }
@@ -187,11 +188,9 @@ final class OpenWatches {
         return waits.hasAnswers();
     }
 
-    /** What was read is handed to be sent. @return the part of the heap that was taken for it, to be released then */
-    long takeGatheredBytes() {
-        long taken = gatheredBytes;
-        gatheredBytes = 0;
-        return taken;
+    /** Whether events were found and not returned. After an empty result of {@link #nextEvents}, they lack memory. */
+    boolean hasPending() {
+        return !pending.isEmpty();
     }
 
     private long newestRevision() {
@@ -227,18 +226,23 @@ final class OpenWatches {
         while (true) {
             // This also follows the last event: a watch that is up to date must wait before a slow client holds it up.
             while (!awake.isEmpty()) {
+                if (closed.getAsBoolean()) {
+                    return List.of();
+                }
                 look(awake.removeFirst(), steps, newest, next);
             }
             if (bytes >= BYTES_AT_ONCE) {
                 return next;
             }
             if (!pending.isEmpty()) {
-                OpenWatch first = pending.removeFirst();
-                for (WatchResponse message : events(first, view)) {
+                List<WatchResponse> events = takeFirstPending(view);
+                if (events.isEmpty()) {
+                    return next;
+                }
+                for (WatchResponse message : events) {
                     next.add(message);
                     bytes += message.getSerializedSize();
                 }
-                awake.add(first);
             } else if (!progressAsked || isAnyCheckingGap()) {
                 return next; // the result of a check wakes its watch, and the progress follows then
             } else if (!wakeThoseBehind(newest)) {
@@ -324,12 +328,17 @@ final class OpenWatches {
         }
     }
 
-    private List<WatchResponse> events(OpenWatch watch, StateView view) {
+    /** Returns nothing if there is no memory for the events. The watch then keeps its place. */
+    private List<WatchResponse> takeFirstPending(StateView view) {
+        OpenWatch watch = pending.first();
         Step.Changed changed = watch.found.orElseThrow();
+        var events = outgoing.add(view, changed, watch.wantsPrevious);
+        if (events.isEmpty()) {
+            return List.of();
+        }
+        awake.add(pending.removeFirst());
         watch.found = Optional.empty();
         watch.sentNanos = nanos.getAsLong();
-        SharedEvents.Made made = shared.of(view, changed, watch.wantsPrevious, heap);
-        gatheredBytes += made.takenBytes();
-        return messages.events(watch.id, changed.revision(), made.events(), watch.wantsFragments);
+        return messages.events(watch.id, changed.revision(), events.get(), watch.wantsFragments);
     }
 }

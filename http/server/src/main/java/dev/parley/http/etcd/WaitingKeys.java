@@ -17,6 +17,7 @@ import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.LeaseId;
+import dev.parley.store.replica.ChangeWait;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Refusal;
 import dev.parley.store.replica.Replica.Result;
@@ -38,9 +39,6 @@ import java.util.concurrent.locks.LockSupport;
 final class WaitingKeys {
     /** How long a lease lasts that nobody named, and nobody keeps alive. */
     private static final Duration UNNAMED_LEASE = Duration.ofSeconds(60);
-
-    /** How often a call that waits reads the state although nothing has changed. */
-    private static final Duration READ_EVERY = Duration.ofSeconds(1);
 
     /** For how long a key is deleted again and again whose call was given up. Its lease ends it otherwise. */
     private static final Duration LEAVING_MAX = Duration.ofMinutes(10);
@@ -142,7 +140,7 @@ final class WaitingKeys {
                 if (justBefore.isPresent()) {
                     wasBehind = true;
                     stale = true;
-                    awaitChange(justBefore.get().key(), newest, patience);
+                    awaitChange(waiting.key(), justBefore.get().key(), newest, patience);
                 } else if (stale && wasBehind) {
                     // The lease may have ended during the wait without this node knowing. A free lock needs no
                     // such check, because the write of the key has just shown that this node is current.
@@ -172,14 +170,16 @@ final class WaitingKeys {
         }
     }
 
-    private void awaitChange(Key key, long since, Patience patience) {
-        CompletableFuture<Replica.Change> change = new CompletableFuture<>();
-        Replica.Registration registration = store.replica(patience.scope())
-                .awaitFirstChange(Keyspace.KV, KeyRange.single(key), since, READ_EVERY, change::complete);
-        try {
-            patience.awaitOthers(change);
-        } finally {
-            registration.cancel();
+    /** Also returns when the caller can no longer read the state, so that the next read fails with the reason. */
+    private void awaitChange(Key own, Key predecessor, long since, Patience patience) {
+        Replica replica = store.replica(patience.scope());
+        try (ChangeWait change = new ChangeWait(replica, since)) {
+            change.watch(Keyspace.KV, own);
+            change.watch(Keyspace.KV, predecessor);
+            patience.awaitOthers(
+                    change,
+                    () -> replica.status().staleReady()
+                            && patience.scope().caller().isStillAllowed());
         }
     }
 

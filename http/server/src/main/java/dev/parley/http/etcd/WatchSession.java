@@ -5,11 +5,15 @@ import dev.parley.http.etcd.message.WatchRequest;
 import dev.parley.http.etcd.message.WatchResponse;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.Request;
+import dev.parley.http.message.StreamMemory;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.DamagedTables;
+import dev.parley.store.turns.Turns;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -27,15 +31,18 @@ final class WatchSession implements AutoCloseable {
     /** Answers that may wait to be sent. A client that reads slowly has to wait with its next request. */
     private static final int ANSWERS_MAX = 128;
 
+    /** What the sending thread does next. It waits for memory if there are no messages. */
+    private record Batch(List<WatchResponse> messages, Runnable release) {}
+
     private final EtcdExchange exchange;
+    private final StreamMemory memory;
+    private final OutgoingEvents outgoing;
+    private final Executor inTurns = Turns.continuation();
     private final OpenWatches watches;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition answersTaken = lock.newCondition();
     private final List<WatchResponse> answers = new ArrayList<>();
-
-    /** Of the heap, taken for the events that are being sent. */
-    private long leavingBytes;
 
     private final AtomicBoolean sending = new AtomicBoolean();
     private volatile boolean closed;
@@ -48,15 +55,18 @@ final class WatchSession implements AutoCloseable {
             SharedEvents shared,
             Duration progressInterval) {
         this.exchange = exchange;
+        this.memory = new StreamMemory(exchange.scope().heap(), nanos, () -> closed);
+        this.outgoing = new OutgoingEvents(shared, memory, exchange::bytesToSend);
         this.watches = new OpenWatches(
                 exchange.scope().caller(),
                 replica,
                 new WatchMessages(headers),
                 nanos,
-                shared,
+                outgoing,
                 exchange.scope().heap(),
                 progressInterval,
-                this::wake);
+                this::wake,
+                () -> closed);
     }
 
     void take(WatchRequest request) {
@@ -95,28 +105,39 @@ final class WatchSession implements AutoCloseable {
     /** Starts the sending thread unless it runs. Needs no lock. */
     private void sendWhatIsThere() {
         if (!closed && sending.compareAndSet(false, true)) {
-            Thread.ofVirtual().name("parley-etcd-watch").start(this::send);
+            Thread.ofVirtual().name("parley-etcd-watch").start(() -> inTurns.execute(this::send));
         }
     }
 
     private void send() {
         try {
-            List<WatchResponse> next = next();
-            while (!next.isEmpty()) {
-                exchange.sendAll(next);
-                next = next();
+            for (Optional<Batch> next = next(); next.isPresent(); next = next()) {
+                send(next.get());
             }
         } catch (Request.ClientGone gone) {
             close(); // who reads will find out
         } catch (EtcdFailure failure) {
             end(failure);
         } catch (Problem problem) {
-            end(EtcdFailure.of(problem)); // the message is large, and there is no memory for it now
+            end(EtcdFailure.of(problem)); // the message is larger than all the memory for responses
         } catch (DamagedTables damage) {
             end(EtcdFailure.stopped());
         } catch (RuntimeException fault) {
             LOG.atError().setCause(fault).log("A watch ended because of an internal error.");
             end(EtcdFailure.of(Code.INTERNAL, "internal error; see the node's log for details"));
+        }
+    }
+
+    private void send(Batch batch) {
+        try {
+            if (!batch.messages().isEmpty()) {
+                exchange.sendReserved(batch.messages());
+            } else if (!memory.await() && !closed) {
+                // Clients resume their watches after this code, whereas RESOURCE_EXHAUSTED would be final.
+                throw EtcdFailure.of(Code.UNAVAILABLE, "the node has had no memory for the next event for too long");
+            }
+        } finally {
+            batch.release().run();
         }
     }
 
@@ -126,20 +147,18 @@ final class WatchSession implements AutoCloseable {
     }
 
     /** What is to be sent next; when there is nothing, sending ends. */
-    private List<WatchResponse> next() {
+    private Optional<Batch> next() {
         lock.lock();
         try {
-            exchange.scope().heap().release(leavingBytes); // of what was sent
-            leavingBytes = 0;
-            List<WatchResponse> next = nextAnswers();
-            leavingBytes = watches.takeGatheredBytes();
-            if (next.isEmpty()) {
-                sending.set(false);
-                if (watches.isAnyWoken()) {
-                    sendWhatIsThere(); // the waker may have counted on this thread
-                }
+            var batch = new Batch(nextAnswers(), outgoing.endBatch());
+            if (!batch.messages().isEmpty() || (!closed && watches.hasPending())) {
+                return Optional.of(batch);
             }
-            return next;
+            sending.set(false);
+            if (watches.isAnyWoken()) {
+                sendWhatIsThere(); // the waker may have counted on this thread
+            }
+            return Optional.empty();
         } finally {
             lock.unlock();
         }
@@ -167,10 +186,11 @@ final class WatchSession implements AutoCloseable {
     /** Events that were found are not sent any more. */
     @Override
     public void close() {
+        closed = true; // stops watches that are catching up under the lock
         lock.lock();
         try {
-            closed = true;
             watches.clear();
+            outgoing.endBatch().run();
             answersTaken.signalAll();
         } finally {
             lock.unlock();

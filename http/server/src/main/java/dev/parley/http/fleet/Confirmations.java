@@ -1,5 +1,6 @@
 package dev.parley.http.fleet;
 
+import dev.parley.store.canary.RestartCheck;
 import dev.parley.store.data.MapView;
 import dev.parley.store.rollout.TrialSession;
 import dev.parley.store.rollout.TrialTiming;
@@ -23,8 +24,9 @@ public record Confirmations(long age, Map<Long, Need> byRollout) {
     /**
      * @param dueAge when the time of the stage ended; 0 if it has not
      * @param replaced the sessions that must show that they are alive, because another one has appeared under their name
+     * @param mayPickAtStart whether an instance that starts may become a canary
      */
-    public record Need(long dueAge, TrialTiming timing, Set<String> replaced) {}
+    public record Need(long dueAge, TrialTiming timing, Set<String> replaced, boolean mayPickAtStart) {}
 
     public static Confirmations of(MapView view) {
         long age = ClusterClock.ageMillis(view);
@@ -37,9 +39,19 @@ public record Confirmations(long age, Map<Long, Need> byRollout) {
                     .filter(session -> session.replacedAge().isPresent())
                     .map(TrialSession::id)
                     .collect(Collectors.toSet());
-            needs.put(id, new Need(rollout.isDue(age) ? rollout.due() : 0, Rollouts.timing(view, id), replaced));
+            needs.put(
+                    id,
+                    new Need(
+                            rollout.isDue(age) ? rollout.due() : 0,
+                            Rollouts.timing(view, id),
+                            replaced,
+                            RestartCheck.mayPick(view, rollout)));
         }
         return new Confirmations(age, needs);
+    }
+
+    public boolean mayPickAtStart() {
+        return byRollout.values().stream().anyMatch(Need::mayPickAtStart);
     }
 
     /** @param reportAge when the waiting poll arrived */

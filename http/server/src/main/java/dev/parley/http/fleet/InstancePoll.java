@@ -1,14 +1,18 @@
 package dev.parley.http.fleet;
 
+import dev.parley.store.canary.RestartCheck;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.RolloutCommand;
 import dev.parley.store.data.MapView;
 import dev.parley.store.rollout.InstanceReport;
 import dev.parley.store.rollout.TrialStatus;
 import dev.parley.store.view.ClusterClock;
+import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Rollouts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -20,6 +24,7 @@ import java.util.stream.IntStream;
  * @param running the last version that the program ran well
  * @param parent identifies the process that forked this worker; empty for any other process
  * @param isOrderly whether the instance is leaving, and knows that it is not failing
+ * @param restart with {@code TRYING}, these names are all that keeps the instance from being healthy
  */
 public record InstancePoll(
         Verdict verdict,
@@ -27,7 +32,8 @@ public record InstancePoll(
         Optional<VersionTag> running,
         String reason,
         String parent,
-        boolean isOrderly) {
+        boolean isOrderly,
+        RestartNames restart) {
     public enum Verdict {
         TRYING,
         HEALTHY,
@@ -36,7 +42,7 @@ public record InstancePoll(
     }
 
     public InstancePoll withReason(String masked) {
-        return new InstancePoll(verdict, received, running, masked, parent, isOrderly);
+        return new InstancePoll(verdict, received, running, masked, parent, isOrderly, restart);
     }
 
     /** Whether the poll can contain anything to record. The polls of an idle fleet do not. */
@@ -59,6 +65,9 @@ public record InstancePoll(
         List<InstanceReport.Trial> trials = new ArrayList<>();
         for (RolloutExposure.Trial trial : exposure.trials()) {
             status(trial)
+                    .map(status -> status == TrialStatus.TRYING && !restart.isEmpty()
+                            ? statusUntilRestart(view, exposure.changedNames(view, instance, trial.rollout()))
+                            : status)
                     .filter(status -> Rollouts.isWorthRecording(
                             view,
                             Rollouts.find(view, trial.rollout()).orElseThrow(),
@@ -87,7 +96,7 @@ public record InstancePoll(
                 instance.session(),
                 instance.target().name(),
                 age,
-                reason,
+                restart.isEmpty() ? reason : "",
                 trials,
                 revision,
                 verdict == Verdict.HEALTHY,
@@ -95,6 +104,37 @@ public record InstancePoll(
                 hasTail ? instance.scope().part() : "",
                 hasTail ? parent : "",
                 hasTail && isOrderly);
+    }
+
+    /** Whether the instance has no values yet, so that its program will start with those of the response. */
+    public boolean isFirst() {
+        return verdict == Verdict.TRYING && received.isEmpty();
+    }
+
+    /** The commands that make the instance a canary of the roll-outs which are waiting for a start. */
+    public List<RolloutCommand.NoteStart> starts(MapView view, InstanceIdentity instance) {
+        if (!isFirst()) {
+            return List.of();
+        }
+        return Rollouts.underWay(view).stream()
+                .map(id -> new RolloutCommand.NoteStart(
+                        id,
+                        instance.client().name(),
+                        instance.client().labels(),
+                        instance.session(),
+                        instance.target().name(),
+                        instance.scope().part()))
+                .filter(start -> RestartCheck.picks(view, ClusterState.revision(view), start))
+                .toList();
+    }
+
+    private TrialStatus statusUntilRestart(MapView view, Set<String> changed) {
+        if (!restart.includeAny(changed)) {
+            return TrialStatus.HEALTHY;
+        }
+        return ClusterState.formatLevel(view) >= EntryCodec.LEVEL_OF_RESTARTS
+                ? TrialStatus.NEEDS_RESTART
+                : TrialStatus.TRYING;
     }
 
     private Optional<TrialStatus> status(RolloutExposure.Trial trial) {
@@ -156,7 +196,7 @@ public record InstancePoll(
         if (verdict == Verdict.LEAVING) {
             return Sighting.Standing.LEFT;
         }
-        if (!isReceivedCurrent) {
+        if (!isReceivedCurrent || !restart.isEmpty()) {
             return Sighting.Standing.BEHIND;
         }
         if (verdict == Verdict.REJECTED) {

@@ -11,6 +11,7 @@ import dev.parley.store.rollout.ClientMap;
 import dev.parley.store.rollout.PathTrail;
 import dev.parley.store.rollout.TrialSession;
 import dev.parley.store.rollout.TrialStatus;
+import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.ConfigEntry;
 import dev.parley.store.view.Rollouts;
 import java.util.ArrayList;
@@ -93,7 +94,8 @@ public record RolloutExposure(List<Trial> trials) {
                 return trial;
             }
             Set<Long> others = Set.copyOf(withheld);
-            Reach reach = memo.reach(id, others, () -> reach(view, revision, instance, id, others));
+            Reach reach = memo.reach(
+                    id, others, () -> instance.scope().reach(changedNames(view, revision, instance, id, others)));
             if (reach == Reach.NONE) {
                 withheld.add(id);
             }
@@ -110,7 +112,12 @@ public record RolloutExposure(List<Trial> trials) {
                 .toList();
     }
 
-    private static Reach reach(
+    /** The names whose values a roll-out changes for the instance. */
+    Set<String> changedNames(MapView view, InstanceIdentity instance, long rollout) {
+        return changedNames(view, ClusterState.revision(view), instance, rollout, Set.copyOf(withheld()));
+    }
+
+    private static Set<String> changedNames(
             MapView view, long revision, InstanceIdentity instance, long rollout, Set<Long> withheld) {
         List<ConfigChange> changes = new ArrayList<>();
         for (String layer : instance.layers()) {
@@ -126,10 +133,9 @@ public record RolloutExposure(List<Trial> trials) {
         }
         var without =
                 new ClientMap(view, instance.client(), ClientMap.Reader.NOBODY, Sets.union(withheld, Set.of(rollout)));
-        return instance.scope()
-                .reach(new ChangedValues(without, revision, changes)
-                        .in(instance.layers())
-                        .names());
+        return new ChangedValues(without, revision, changes)
+                .in(instance.layers())
+                .names();
     }
 
     /** The roll-outs whose values the program gets, and may therefore reject. */

@@ -5,8 +5,10 @@ import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.memory.MemoryAccount;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,9 @@ public final class HeapShare {
 
     /** The parts that hold memory. */
     private final Set<Part> holders = ConcurrentHashMap.newKeySet();
+
+    /** The threads that wait in {@link StreamMemory#await}, in order of arrival. */
+    final Queue<Thread> waitingStreams = new ConcurrentLinkedQueue<>();
 
     /** @param bytesMax that all parts may hold together */
     public HeapShare(long bytesMax) {
@@ -150,6 +155,10 @@ public final class HeapShare {
             return tryReserve(watchBytes).orElseThrow(HeapShare::tooManyConnections);
         }
 
+        HeapShare share() {
+            return HeapShare.this;
+        }
+
         /** The client of this part's request. */
         public ClientProgress client() {
             return client;
@@ -205,12 +214,12 @@ public final class HeapShare {
         return Optional.of(() -> connectionBytes.addAndGet(-unreleased.getAndSet(0)));
     }
 
-    private long limit() {
+    long limit() {
         long lent = Math.max(0, connectionBytes.get() - connectionBudget);
         return bytesMax - lent;
     }
 
-    private boolean isFree(long bytes) {
+    boolean isFree(long bytes) {
         return held.get() + bytes <= limit();
     }
 

@@ -11,10 +11,12 @@ import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import dev.parley.coordination.json.ExactNumbers;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.TextEncoding;
+import dev.parley.store.turns.Turns;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -29,6 +31,12 @@ public final class JsonReader {
     /** Parts of messages that are meant for who programs with the parser. */
     private static final Pattern PARSERS_ADVICE = Pattern.compile(
             ", from `[^`]*`|: enable `[^`]*` to allow| \\(not recognized as one since Feature [^)]*\\)");
+
+    private static final Pattern UNRECOGNIZED_TOKEN = Pattern.compile("Unrecognized token ('.*'): was expecting .*");
+
+    /** Text such as {@code blue}, {@code 15s} or {@code 10.0.0.1}, which is no attempt at a JSON number, string, array or object. */
+    private static final Pattern BARE_TEXT =
+            Pattern.compile("[\\s\\uFEFF]*+(?!-?[1-9]\\d*+(\\.\\d++)?([eE][-+]?\\d++)?\\s*+$)[^\"\\[{\\x00]++");
 
     public static final JsonFactory FACTORY = JsonFactory.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -51,6 +59,7 @@ public final class JsonReader {
 
     /** As {@link #read(Bytes)}. */
     static JsonNode read(byte[] body, int start, int length) {
+        Turns.takeIfLarge(length);
         TextEncoding encoding = TextEncoding.ofJson(body, start, length);
         // The parser takes a byte order mark for a part of the text when nothing follows it.
         int size = encoding.markBytes(body, start, length) == length ? 0 : length;
@@ -146,6 +155,10 @@ public final class JsonReader {
                 .replaceAll("");
         JsonLocation at = malformed.getLocation();
         String where = at == null ? "" : " (line " + at.getLineNr() + ", column " + at.getColumnNr() + ")";
+        Matcher token = UNRECOGNIZED_TOKEN.matcher(what);
+        if (token.matches()) {
+            return token.group(1) + " is not a JSON value" + where + "; a string needs double quotes.";
+        }
         String remedy = what.startsWith("Invalid UTF-8") ? "; the text must be saved as UTF-8." : ".";
         return (what.endsWith(".") ? what.substring(0, what.length() - 1) : what) + where + remedy;
     }
@@ -170,7 +183,7 @@ public final class JsonReader {
 
     /** A body that is any JSON value, without the spaces between its parts. */
     public static Bytes compact(Request request, Bytes content, int bytesMax) {
-        JsonNode value = read(content);
+        JsonNode value = readValue(content);
         requireJsonType(request);
         return limited(Bytes.utf8(value.toString()), bytesMax);
     }
@@ -183,7 +196,7 @@ public final class JsonReader {
     }
 
     static Bytes written(Bytes content, int bytesMax) {
-        read(content);
+        readValue(content);
         byte[] bytes = content.unsafeArray();
         TextEncoding encoding = TextEncoding.ofJson(bytes, 0, bytes.length);
         if (encoding != TextEncoding.UTF_8) {
@@ -191,6 +204,21 @@ public final class JsonReader {
         }
         int mark = encoding.markBytes(bytes, 0, bytes.length);
         return mark == 0 ? content : Bytes.copyOf(bytes, mark, bytes.length - mark);
+    }
+
+    /** Reads a body that may be a string, whose quotes are easily forgotten or removed by a shell. */
+    private static JsonNode readValue(Bytes content) {
+        try {
+            return read(content);
+        } catch (Problem malformed) {
+            if (TextEncoding.isUtf8(content.unsafeArray(), 0, content.size())
+                    && BARE_TEXT.matcher(content.utf8()).matches()) {
+                throw Problem.of(
+                        malformed.type(),
+                        "The value must be JSON, so a string needs double quotes. In a shell, write '\"text\"'.");
+            }
+            throw malformed;
+        }
     }
 
     /** The same value may have more bytes in UTF-8 than it had in the body. */

@@ -125,6 +125,11 @@ public class Request {
         return client.isGone();
     }
 
+    /** As {@link #isClientGone}, but allowed at any time. Always false while a part of the body is unread. */
+    public boolean isAbandoned() {
+        return (bodyAtEnd || !hasBody()) && client.isGone();
+    }
+
     /** See {@link Client#whenPossiblyGone}. */
     public void whenClientPossiblyGone(Runnable listener) {
         client.whenPossiblyGone(listener);

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.common.base.Suppliers;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import dev.parley.http.appconfig.ConfigLayer;
@@ -21,6 +20,7 @@ import dev.parley.http.message.JsonReader;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
+import dev.parley.store.data.Lazy;
 import dev.parley.store.data.Texts;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -120,7 +120,7 @@ public final class LayerEditor {
      * @param mayFollow selects the entries that may change
      */
     static Map<String, JsonNode> followers(ConfigLayer layer, ConfigLayer written, Predicate<String> mayFollow) {
-        Supplier<LayerValues> values = Suppliers.memoize(
+        Supplier<LayerValues> values = new Lazy<>(
                 () -> new LayerValues(layer.relatedTo(written.entries().keySet())));
         return overwritten(layer.only(mayFollow), written, name -> values.get().separateFrom(name));
     }

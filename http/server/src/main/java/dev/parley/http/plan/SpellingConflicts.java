@@ -1,10 +1,10 @@
 package dev.parley.http.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.common.base.Suppliers;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.SettingNames;
 import dev.parley.http.appconfig.UnrepresentableConfig;
+import dev.parley.store.data.Lazy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +30,7 @@ public final class SpellingConflicts {
         }
         try {
             ConfigLayer related = layer.relatedTo(edits.keySet());
-            Supplier<LayerValues> before = Suppliers.memoize(() -> new LayerValues(related));
+            Supplier<LayerValues> before = new Lazy<>(() -> new LayerValues(related));
             var after = new LayerValues(related.with(edits));
             for (String name : after.names()) {
                 Optional<String> conflict = after.sharingVariableWith(name)

@@ -5,11 +5,13 @@ import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.Request;
 import dev.parley.http.message.RequestIds;
+import dev.parley.store.turns.Turns;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.concurrent.Executor;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
@@ -171,7 +173,7 @@ final class AnswerWriter {
             stream.close();
             finishWithoutLength(response, end);
         } else if (answer.isLasting()) {
-            new Following(request, response, stream, out, end).resume();
+            new Following(request, response, stream, out, end, Turns.continuation()).resume();
         } else {
             OutputStream buffered = new BufferedOutputStream(out, STREAM_BUFFER_BYTES);
             write(request, stream, answer.isOfMessages() ? MessageChunks.begin(response, buffered) : buffered);
@@ -194,10 +196,11 @@ final class AnswerWriter {
      * Writes a stream that lasts for as long as client and node do. It has a thread only while there is something to write, and never
      * the one that read the request, whose stack would be kept for as long as the stream lasts.
      */
-    private record Following(Request request, Response response, Answer.Stream stream, OutputStream out, Callback end)
+    private record Following(
+            Request request, Response response, Answer.Stream stream, OutputStream out, Callback end, Executor inTurns)
             implements Runnable {
         void resume() {
-            Thread.ofVirtual().name("parley-http-stream").start(this);
+            Thread.ofVirtual().name("parley-http-stream").start(() -> inTurns.execute(this));
         }
 
         @Override

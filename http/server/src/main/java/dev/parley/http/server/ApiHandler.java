@@ -9,6 +9,8 @@ import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.Request;
 import dev.parley.http.message.RequestIds;
 import dev.parley.http.message.RequestLimits;
+import dev.parley.store.turns.Party;
+import dev.parley.store.turns.Turns;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.FilterInputStream;
@@ -53,6 +55,7 @@ final class ApiHandler extends Handler.Wrapper {
     private final RequestIds ids;
     private final RequestLimits limits;
     private final HeapShare heap;
+    private final Turns turns;
     private final LongSupplier nanos;
 
     ApiHandler(
@@ -62,6 +65,7 @@ final class ApiHandler extends Handler.Wrapper {
             RequestIds ids,
             RequestLimits limits,
             HeapShare heap,
+            Turns turns,
             LongSupplier nanos) {
         this.router = router;
         this.api = api;
@@ -69,6 +73,7 @@ final class ApiHandler extends Handler.Wrapper {
         this.ids = ids;
         this.limits = limits;
         this.heap = heap;
+        this.turns = turns;
         this.nanos = nanos;
     }
 
@@ -89,7 +94,7 @@ final class ApiHandler extends Handler.Wrapper {
         Callback end = Callback.from(callback, part::close);
         Optional<RouteMatch> direct = router.find(request.path());
         if (direct.isEmpty()) {
-            Thread.ofVirtual().name("parley-http-request").start(() -> passToJavalin(request, sent, response, end));
+            onOwnThread(request, sent, () -> passToJavalin(request, sent, response, end));
             return true;
         }
         RouteMatch match = direct.get();
@@ -101,9 +106,16 @@ final class ApiHandler extends Handler.Wrapper {
                             .<Executor>map(endPoint -> endPoint::runOnSelector)
                             .orElse(RequestDispatcher.ANSWERING));
         } else {
-            Thread.ofVirtual().name("parley-http-request").start(() -> exchange.serve(match));
+            onOwnThread(request, sent, () -> exchange.serve(match));
         }
         return true;
+    }
+
+    private void onOwnThread(ApiRequest request, org.eclipse.jetty.server.Request sent, Runnable serve) {
+        Party connection = ClientEndPoint.partyOf(sent);
+        Thread.ofVirtual()
+                .name("parley-http-request")
+                .start(() -> turns.run(() -> connection.as(request.user()), request::isAbandoned, serve));
     }
 
     private void passToJavalin(

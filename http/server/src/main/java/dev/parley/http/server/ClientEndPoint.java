@@ -1,6 +1,7 @@
 package dev.parley.http.server;
 
 import dev.parley.http.message.ClientProgress;
+import dev.parley.store.turns.Party;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -14,7 +15,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLPeerUnverifiedException;
-import org.eclipse.jetty.http2.ErrorCode;
 import org.eclipse.jetty.http2.HTTP2Connection;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.EndPoint;
@@ -24,7 +24,6 @@ import org.eclipse.jetty.io.ssl.SslConnection;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.internal.HttpConnection;
 import org.eclipse.jetty.util.BufferUtil;
-import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.thread.Invocable;
 import org.eclipse.jetty.util.thread.Invocable.InvocationType;
 import org.eclipse.jetty.util.thread.Scheduler;
@@ -37,6 +36,7 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
     private final Strangers strangers;
     private final ManagedSelector selector;
     private final String address;
+    private final Party party;
     private volatile boolean belongs;
     private volatile boolean neverBlocks;
 
@@ -66,11 +66,17 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
         this.address = getRemoteSocketAddress() instanceof InetSocketAddress remote && remote.getAddress() != null
                 ? remote.getAddress().getHostAddress()
                 : "";
+        this.party = Party.ofConnection(address, channel.socket().getPort());
     }
 
     /** That of a request, also inside TLS; empty when Jetty itself made the request. */
     static Optional<ClientEndPoint> of(Request request) {
         return of(request.getConnectionMetaData().getConnection().getEndPoint());
+    }
+
+    /** The connection of a request, as a caller that takes turns. */
+    static Party partyOf(Request request) {
+        return of(request).map(client -> client.party).orElseGet(() -> Party.ofConnection("", 0));
     }
 
     /** The progress of the client of an HTTP/1.1 request. */
@@ -161,9 +167,9 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
      */
     @Override
     public void dismiss() {
-        if (within(getConnection()) instanceof HTTP2Connection many
-                && !many.getSession().isClosed()) {
-            many.getSession().close(ErrorCode.NO_ERROR.code, "unauthenticated", Callback.NOOP);
+        if (within(getConnection()) instanceof GrpcConnection grpc
+                && !grpc.getSession().isClosed()) {
+            grpc.getSession().refuseNewCalls();
         } else {
             close();
         }

@@ -1,5 +1,6 @@
 package dev.parley.http.server;
 
+import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.http2.HTTP2Channel;
 import org.eclipse.jetty.http2.HTTP2Stream;
 import org.eclipse.jetty.http2.api.Stream;
@@ -16,10 +17,16 @@ import org.eclipse.jetty.util.Callback;
  */
 final class GrpcConnection extends HTTP2ServerConnection {
     private final GrpcBatches batches = new GrpcBatches();
+    private final CompletableFuture<?> mayServe;
 
     GrpcConnection(
-            Connector connector, HttpConfiguration config, GrpcServerSession session, ServerSessionListener listener) {
+            Connector connector,
+            HttpConfiguration config,
+            GrpcServerSession session,
+            ServerSessionListener listener,
+            CompletableFuture<?> mayServe) {
         super(connector, session.getEndPoint(), config, session, listener);
+        this.mayServe = mayServe;
     }
 
     static GrpcConnection of(Request request) {
@@ -33,6 +40,16 @@ final class GrpcConnection extends HTTP2ServerConnection {
 
     GrpcBatches batches() {
         return batches;
+    }
+
+    /** As long as the connection reads nothing, it does not answer the handshake, and the client sends its calls to other nodes. */
+    @Override
+    protected void produce() {
+        if (mayServe.isDone()) {
+            super.produce();
+        } else {
+            var unused = mayServe.thenRunAsync(super::produce, getExecutor());
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.parley.http.server;
 
+import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.MetaData;
 import org.eclipse.jetty.http2.SessionContainer;
@@ -28,9 +29,15 @@ final class GrpcConnections extends HTTP2CServerConnectionFactory {
      */
     private static final int READ_BYTES = 16 << 10;
 
-    /** @param protocol {@code h2c} for those that just begin with it, {@code h2} for those that negotiate it with TLS */
-    GrpcConnections(HttpConfiguration config, String protocol) {
+    private final CompletableFuture<?> mayServe;
+
+    /**
+     * @param protocol {@code h2c} for those that just begin with it, {@code h2} for those that negotiate it with TLS
+     * @param mayServe handshakes wait for this future
+     */
+    GrpcConnections(HttpConfiguration config, String protocol, CompletableFuture<?> mayServe) {
         super(withoutDate(config), protocol);
+        this.mayServe = mayServe;
         setInputBufferSize(READ_BYTES);
         setMaxConcurrentStreams(STREAMS_MAX);
         setRateControlFactory(new WindowRateControl.Factory(EVENTS_PER_SECOND_MAX));
@@ -66,7 +73,7 @@ final class GrpcConnections extends HTTP2CServerConnectionFactory {
         session.setConnectProtocolEnabled(isConnectProtocolEnabled());
         getEventListeners().forEach(session::addEventListener);
 
-        var connection = new GrpcConnection(connector, config, session, listener);
+        var connection = new GrpcConnection(connector, config, session, listener, mayServe);
         connection.setUseInputDirectByteBuffers(isUseInputDirectByteBuffers());
         connection.setUseOutputDirectByteBuffers(isUseOutputDirectByteBuffers());
         connection.addEventListener(getBean(SessionContainer.class));

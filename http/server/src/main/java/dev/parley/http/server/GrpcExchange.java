@@ -26,6 +26,7 @@ final class GrpcExchange implements EtcdExchange {
     private final Function<Caller, CallScope> scopeOf;
     private @Nullable CallScope scope;
     private volatile boolean gone;
+    private volatile Runnable goneListener = () -> {};
 
     /** Is told of the answer. */
     interface AnswerListener {
@@ -38,7 +39,12 @@ final class GrpcExchange implements EtcdExchange {
         GrpcMetadata metadata = GrpcMetadata.of(request.getHeaders());
         WaitTime waits = new WaitTime(node.environment().nanos());
         this.scopeOf = caller -> new CallScope(
-                caller, metadata.deadline(), heap, () -> gone || node.watches().isStopping(), waits);
+                caller,
+                metadata.deadline(),
+                heap,
+                () -> gone || node.watches().isStopping(),
+                waits,
+                listener -> goneListener = listener);
         this.reader = new GrpcReader(request, heap, node, metadata.needsLeader(), () -> gone);
         this.writer = new GrpcWriter(
                 request,
@@ -46,7 +52,10 @@ final class GrpcExchange implements EtcdExchange {
                 node.environment().nanos(),
                 status -> answered.answered(status, waits.nanos()),
                 () -> gone = true);
-        request.addFailureListener(failure -> gone = true);
+        request.addFailureListener(failure -> {
+            gone = true;
+            goneListener.run();
+        });
     }
 
     /** Must be called before the call is served. Until then the exchange can only be finished with a failure. */
@@ -60,6 +69,15 @@ final class GrpcExchange implements EtcdExchange {
             throw new IllegalStateException("the call has not been authenticated");
         }
         return scope;
+    }
+
+    /** The caller's name; empty for an anonymous caller, and before the authentication. */
+    String user() {
+        return scope == null ? "" : scope.caller().user();
+    }
+
+    boolean isClientGone() {
+        return gone;
     }
 
     /** As {@link GrpcReader#hasArrived}. */
@@ -112,6 +130,16 @@ final class GrpcExchange implements EtcdExchange {
         } finally {
             scope().heap().release(counted);
         }
+    }
+
+    @Override
+    public void sendReserved(List<? extends Message> messages) {
+        writer.write(messages);
+    }
+
+    @Override
+    public long bytesToSend(long messageBytes) {
+        return Math.min(messageBytes, GrpcWriter.PIECE_BYTES);
     }
 
     /** As {@link GrpcWriter#finish(UnaryReply, Callback)}. */

@@ -17,6 +17,9 @@ import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.Request.ClientGone;
 import dev.parley.store.storage.DamagedTables;
+import dev.parley.store.turns.Party;
+import dev.parley.store.turns.TurnDenied;
+import dev.parley.store.turns.Turns;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.eclipse.jetty.http.HttpHeader;
@@ -43,13 +46,15 @@ final class GrpcHandler extends Handler.Abstract {
     private final AccessControl access;
     private final EtcdApi api;
     private final HeapShare heap;
+    private final Turns turns;
     private final Meters meters;
 
-    GrpcHandler(AccessControl access, EtcdApi api, HeapShare heap, Meters meters) {
+    GrpcHandler(AccessControl access, EtcdApi api, HeapShare heap, Turns turns, Meters meters) {
         super(InvocationType.NON_BLOCKING);
         this.access = access;
         this.api = api;
         this.heap = heap;
+        this.turns = turns;
         this.meters = meters;
     }
 
@@ -78,6 +83,7 @@ final class GrpcHandler extends Handler.Abstract {
     private final class Call {
         private final Request request;
         private final String rpc;
+        private final Party connection;
         private final GrpcExchange exchange;
         private final Callback end;
         private final LongSupplier nanos = api.node().environment().nanos();
@@ -88,14 +94,16 @@ final class GrpcHandler extends Handler.Abstract {
         Call(Request request, Response response, Callback callback) {
             this.request = request;
             this.rpc = rpcOf(request);
+            this.connection = ClientEndPoint.partyOf(request);
             GrpcProgress progress = new GrpcProgress(request);
             HeapShare.Part part = heap.part(progress);
             this.exchange = new GrpcExchange(
                     progress.observedRequest(), progress.observed(response), part, api.node(), this::answered);
-            this.end = Callback.from(callback, part::close);
+            this.end = Callback.from(abortingOnFailure(callback), part::close);
         }
 
         private void answered(int status, long waitedNanos) {
+            Turns.commit();
             boolean isWritten = trail.answered(status);
             meters.answered(request.getMethod(), route, status, nanos.getAsLong() - began - waitedNanos);
             if (!isWritten && status == HttpStatus.OK_200) {
@@ -105,7 +113,10 @@ final class GrpcHandler extends Handler.Abstract {
         }
 
         void onOwnThread(Runnable step) {
-            Thread.ofVirtual().name("parley-grpc-request").start(() -> attempt(step));
+            Thread.ofVirtual()
+                    .name("parley-grpc-request")
+                    .start(() -> turns.run(
+                            () -> connection.as(exchange.user()), exchange::isClientGone, () -> attempt(step)));
         }
 
         /** Runs a step, and ends the call if the step fails. */
@@ -120,9 +131,11 @@ final class GrpcHandler extends Handler.Abstract {
         private void fail(Throwable failure) {
             exchange.discardInput();
             switch (failure) {
-                case ClientGone gone -> end.succeeded(); // a failure would be answered with an error, and reported
+                case ClientGone gone -> end.failed(gone);
                 case EtcdFailure refusal -> exchange.finish(refusal, end);
                 case Problem problem -> exchange.finish(EtcdFailure.of(problem), end);
+                case TurnDenied denied when denied.isClientGone() -> fail(new ClientGone(denied));
+                case TurnDenied denied -> fail(HeapShare.full());
                 case DamagedTables damage -> exchange.finish(EtcdFailure.stopped(), end);
                 default -> {
                     LOG.atError()
@@ -198,10 +211,11 @@ final class GrpcHandler extends Handler.Abstract {
         }
 
         private void serve(Serving.Stream stream) {
-            Runnable atEnd = api.node().watches().whenStopping(() -> exchange.end(EtcdFailure.stopped()));
+            Runnable atEnd = api.node().watches().whenStopping(() -> exchange.end(EtcdFailure.leaving()));
             Runnable forget = access.whileAllowed(exchange.scope().caller(), () -> exchange.end(EtcdFailure.denied()));
             try {
                 if (stream.lasting()) {
+                    Turns.commit();
                     exchange.keepOpen();
                 }
                 stream.serve().accept(exchange);
@@ -211,6 +225,17 @@ final class GrpcHandler extends Handler.Abstract {
             }
             exchange.finish(end);
         }
+    }
+
+    /**
+     * A call fails only if its client has gone, so it needs no error response. Reporting success instead would leak the call's memory,
+     * because Jetty then waits forever for a last write that the client has cancelled.
+     */
+    private static Callback abortingOnFailure(Callback callback) {
+        return Callback.from(
+                callback.getInvocationType(),
+                callback::succeeded,
+                gone -> callback.failed(new Request.Handler.AbortException(gone)));
     }
 
     /** Clients of etcd have sent it by either name. */

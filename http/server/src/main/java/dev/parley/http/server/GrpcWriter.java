@@ -43,7 +43,7 @@ final class GrpcWriter {
     static final int HEAD_BYTES = 5;
 
     /** What is written at once. A client that takes a large message slowly differs so from one that takes nothing. */
-    private static final int PIECE_BYTES = 64 << 10;
+    static final int PIECE_BYTES = 64 << 10;
 
     /** How long a piece may take to leave. */
     private static final long PIECE_NANOS_MAX = 60_000_000_000L;
@@ -94,13 +94,44 @@ final class GrpcWriter {
 
     /** Sends messages, and waits until the client has taken them. */
     void write(List<? extends Message> messages) {
-        ByteBuffer framed = framed(messages);
         writing.lock();
         try {
             begin();
-            writeInPieces(framed);
+            if (messages.stream().anyMatch(message -> message.getSerializedSize() > PIECE_BYTES)) {
+                writeWithoutCopy(messages);
+            } else {
+                writeInPieces(framed(messages));
+            }
         } finally {
             writing.unlock();
+        }
+    }
+
+    /** Sends large values from the arrays that the messages refer to, which many streams may share. */
+    private void writeWithoutCopy(List<? extends Message> messages) {
+        CodedOutputStream out = CodedOutputStream.newInstance(new PieceStream(), PIECE_BYTES);
+        try {
+            for (Message message : messages) {
+                out.writeRawBytes(ByteBuffer.allocate(HEAD_BYTES)
+                        .putInt(1, message.getSerializedSize())
+                        .array());
+                message.writeTo(out);
+            }
+            out.flush();
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+    }
+
+    private final class PieceStream extends OutputStream {
+        @Override
+        public void write(int single) {
+            write(new byte[] {(byte) single}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) {
+            writeInPieces(ByteBuffer.wrap(bytes, offset, length));
         }
     }
 
@@ -250,11 +281,12 @@ final class GrpcWriter {
 
         /** @param then runs when the write has succeeded or failed, on any thread */
         void start(Runnable then) {
-            GrpcWriter.this.start(framed, true, Callback.from(InvocationType.NON_BLOCKING, () -> {
+            Runnable over = () -> {
                 written.succeeded();
-                end.succeeded(); // also if the client is gone; a failure would be answered with an error, and reported
                 then.run();
-            }));
+            };
+            Callback ending = Callback.from(InvocationType.NON_BLOCKING, end::succeeded, end::failed);
+            GrpcWriter.this.start(framed, true, Callback.from(ending, over));
         }
 
         boolean isDone() {
@@ -279,17 +311,7 @@ final class GrpcWriter {
         begin();
         writeInPieces(ByteBuffer.allocate(HEAD_BYTES).putInt(1, (int) reply.size()));
         try {
-            reply.writeProtobuf(new OutputStream() {
-                @Override
-                public void write(int single) {
-                    write(new byte[] {(byte) single}, 0, 1);
-                }
-
-                @Override
-                public void write(byte[] bytes, int offset, int length) {
-                    writeInPieces(ByteBuffer.wrap(bytes, offset, length));
-                }
-            });
+            reply.writeProtobuf(new PieceStream());
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }

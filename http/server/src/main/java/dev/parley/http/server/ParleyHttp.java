@@ -11,15 +11,18 @@ import dev.parley.http.api.watch.WatcherRegistry;
 import dev.parley.http.audit.AuditLog;
 import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.RequestIds;
+import dev.parley.store.turns.Turns;
 import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;
 import io.javalin.util.JavalinBindException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import org.eclipse.jetty.http.HttpCompliance;
 import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.server.Handler;
@@ -38,8 +41,7 @@ import org.slf4j.LoggerFactory;
  * The HTTP server of a node. Jetty reads the requests, {@link ApiHandler} serves those for keys, streams and etcd, and
  * {@link JavalinRoutes} serves all others.
  *
- * <p>To stop: {@link #stopServing()} makes {@code /readyz} report it and ends long polls and watches; {@link #close()} waits for
- * running requests and closes the port.
+ * <p>{@link ConnectionDrain} describes how the server stops.
  */
 public final class ParleyHttp implements AutoCloseable {
     /** How long {@link #close()} waits for running requests at most. */
@@ -59,6 +61,7 @@ public final class ParleyHttp implements AutoCloseable {
     private final WatcherRegistry watches;
     private final WebSockets sockets;
     private final CountDownLatch end;
+    private final LongSupplier nanos;
     private final AtomicBoolean closed = new AtomicBoolean();
 
     private ParleyHttp(
@@ -68,7 +71,9 @@ public final class ParleyHttp implements AutoCloseable {
             AtomicBoolean stopping,
             WatcherRegistry watches,
             WebSockets sockets,
-            CountDownLatch end) {
+            CountDownLatch end,
+            LongSupplier nanos) {
+        this.nanos = nanos;
         this.end = end;
         this.sockets = sockets;
         this.javalin = javalin;
@@ -84,11 +89,21 @@ public final class ParleyHttp implements AutoCloseable {
      * @throws AddressUnavailable when the port is taken or may not be opened
      */
     public static ParleyHttp listen(HttpConfig config, NodeServices node) {
-        return listen(config, node, AuditLog.NONE, EnforcementMark.inMemory());
+        return listen(config, node, AuditLog.NONE, EnforcementMark.inMemory(), CompletableFuture.completedFuture(null));
     }
 
-    /** As {@link #listen(HttpConfig, NodeServices)}. @param audit is told of requests */
-    public static ParleyHttp listen(HttpConfig config, NodeServices node, AuditLog audit, EnforcementMark mark) {
+    /**
+     * As {@link #listen(HttpConfig, NodeServices)}.
+     *
+     * @param audit is told of requests
+     * @param mayServeGrpc the handshakes of gRPC clients wait for this future
+     */
+    public static ParleyHttp listen(
+            HttpConfig config,
+            NodeServices node,
+            AuditLog audit,
+            EnforcementMark mark,
+            CompletableFuture<?> mayServeGrpc) {
         AtomicBoolean stopping = new AtomicBoolean();
         WatcherRegistry watches = new WatcherRegistry(stopping::get);
         Meters meters = new Meters(node.replica(), node.facts(), node.board(), watches);
@@ -119,10 +134,13 @@ public final class ParleyHttp implements AutoCloseable {
         WebSockets sockets = new WebSockets();
         AnswerWriter writer = new AnswerWriter(config.node(), api, sockets);
         HeapShare heap = new HeapShare(config.heapBytes());
+        Turns turns = new Turns(environment.nanos());
+        meters.turns(turns);
         var router = new DirectRouter(protocols.routes());
-        ApiHandler handler = new ApiHandler(router, api, writer, ids, config.limits(), heap, environment.nanos());
+        ApiHandler handler =
+                new ApiHandler(router, api, writer, ids, config.limits(), heap, turns, environment.nanos());
         ServerErrors errors = new ServerErrors(problems, writer, ids);
-        GrpcHandler grpc = new GrpcHandler(access, protocols.etcd(), heap, meters);
+        GrpcHandler grpc = new GrpcHandler(access, protocols.etcd(), heap, turns, meters);
         List<Handler> handlers = new ArrayList<>();
         config.tls()
                 .filter(tls -> config.admission().requiresCertificates())
@@ -137,8 +155,9 @@ public final class ParleyHttp implements AutoCloseable {
         Handler everything = new Everything(handlers, handler);
         config.tls().ifPresent(tls -> meters.certificate(tls::expiry, environment.epochMillis()));
         Strangers strangers = new Strangers(environment.nanos(), access::enforces);
+        var ports = new Connectors(config, strangers, admission, mayServeGrpc);
         Javalin javalin = Javalin.create(settings -> {
-            configure(settings, config, strangers, admission, everything, errors);
+            configure(settings, config, ports, everything, errors);
             new JavalinRoutes(protocols.routes(), api, writer).configure(settings);
         });
         try {
@@ -146,7 +165,7 @@ public final class ParleyHttp implements AutoCloseable {
         } catch (JavalinBindException failure) {
             throw new AddressUnavailable(config.address(), config.port(), failure);
         }
-        config.etcdPort().ifPresent(port -> listenAlso(javalin, config, strangers, admission, port));
+        config.etcdPort().ifPresent(port -> listenAlso(javalin, config, ports, port));
         CountDownLatch end = new CountDownLatch(1);
         Thread.ofVirtual().name("parley-last-hour").start(() -> meters.keepLastHour(environment.epochMillis(), end));
         Thread.ofVirtual()
@@ -154,16 +173,15 @@ public final class ParleyHttp implements AutoCloseable {
                 .start(() -> protocols.censusLoop().run(end));
         var rolloutEnds = new RolloutEndRecorder(node.replica(), audit, access::isOff, environment.epochMillis());
         Thread.ofVirtual().name("parley-rollout-ends").start(() -> rolloutEnds.run(end));
-        return new ParleyHttp(javalin, api, access, stopping, watches, sockets, end);
+        return new ParleyHttp(javalin, api, access, stopping, watches, sockets, end, environment.nanos());
     }
 
     /** Opens another port, on which everything is served as well. */
-    private static void listenAlso(
-            Javalin javalin, HttpConfig config, Strangers strangers, ConnectionAdmission admission, int port) {
+    private static void listenAlso(Javalin javalin, HttpConfig config, Connectors ports, int port) {
         Server server = javalin.jettyServer().server();
         HttpConfiguration http = new HttpConfiguration();
         configure(http);
-        ServerConnector connector = connector(server, http, config, strangers, admission, port);
+        ServerConnector connector = ports.create(server, http, port);
         server.addConnector(connector);
         try {
             connector.start();
@@ -175,12 +193,7 @@ public final class ParleyHttp implements AutoCloseable {
 
     /** Configures the Jetty server that Javalin creates. */
     private static void configure(
-            JavalinConfig settings,
-            HttpConfig config,
-            Strangers strangers,
-            ConnectionAdmission admission,
-            Handler everything,
-            ServerErrors errors) {
+            JavalinConfig settings, HttpConfig config, Connectors ports, Handler everything, ServerErrors errors) {
         settings.startup.showJavalinBanner = false;
         settings.startup.showOldJavalinVersionWarning = false;
         settings.startup.startupWatcherEnabled = false;
@@ -192,8 +205,7 @@ public final class ParleyHttp implements AutoCloseable {
             ServerWebSocketContainer.ensure(server);
         });
         settings.jetty.modifyHttpConfiguration(ParleyHttp::configure);
-        settings.jetty.addConnector(
-                (server, http) -> connector(server, http, config, strangers, admission, config.port()));
+        settings.jetty.addConnector((server, http) -> ports.create(server, http, config.port()));
     }
 
     /** The handlers of the server, in the order in which they see a request. */
@@ -238,26 +250,25 @@ public final class ParleyHttp implements AutoCloseable {
         http.setResponseHeaderSize(REQUEST_HEAD_BYTES_MAX);
     }
 
-    private static ServerConnector connector(
-            Server server,
-            HttpConfiguration http,
-            HttpConfig config,
-            Strangers strangers,
-            ConnectionAdmission admission,
-            int port) {
-        var connector = new KeepAliveConnector(server, strangers, PortProtocols.of(http, config.tls()));
-        connector.setHost(config.address());
-        connector.setPort(port);
-        connector.setIdleTimeout(IDLE_MAX.toMillis());
-        connector.setAcceptQueueSize(1_024);
-        var limit = new NetworkConnectionLimit(admission.socketsMax(), connector);
-        limit.setEndPointIdleTimeout(IDLE_MAX.toMillis()); // when there is no room for new ones
-        connector.addBean(limit);
-        admission
-                .descriptors()
-                .addPort(() -> limit.getPendingNetworkConnectionCount() + limit.getNetworkConnectionCount());
-        connector.limitBy(admission.descriptors());
-        return connector;
+    /** Creates the connector of each port. */
+    private record Connectors(
+            HttpConfig config, Strangers strangers, ConnectionAdmission admission, CompletableFuture<?> mayServeGrpc) {
+        ServerConnector create(Server server, HttpConfiguration http, int port) {
+            var connector =
+                    new KeepAliveConnector(server, strangers, PortProtocols.of(http, config.tls(), mayServeGrpc));
+            connector.setHost(config.address());
+            connector.setPort(port);
+            connector.setIdleTimeout(IDLE_MAX.toMillis());
+            connector.setAcceptQueueSize(1_024);
+            var limit = new NetworkConnectionLimit(admission.socketsMax(), connector);
+            limit.setEndPointIdleTimeout(IDLE_MAX.toMillis()); // when there is no room for new ones
+            connector.addBean(limit);
+            admission
+                    .descriptors()
+                    .addPort(() -> limit.getPendingNetworkConnectionCount() + limit.getNetworkConnectionCount());
+            connector.limitBy(admission.descriptors());
+            return connector;
+        }
     }
 
     /** The port it listens on. */
@@ -276,25 +287,26 @@ public final class ParleyHttp implements AutoCloseable {
         watches.wakeAll();
     }
 
-    /** As {@link #close()}, but waits for running requests for {@code patience} at most. */
+    /** Sends the clients away, waits for running requests for {@code patience} at most, and cuts off the rest. May be called twice. */
     public void close(Duration patience) {
-        javalin.jettyServer().server().setStopTimeout(patience.toMillis());
-        close();
+        if (!closed.compareAndSet(false, true)) {
+            return;
+        }
+        Server server = javalin.jettyServer().server();
+        Duration rest = new ConnectionDrain(server, nanos).run(patience, () -> {
+            stopServing();
+            end.countDown();
+            sockets.closeAll();
+        });
+        access.close();
+        // Requests whose clients have gone may still be cleaning up. With a timeout of 0, Jetty does not wait for them.
+        server.setStopTimeout(patience.isZero() ? 0 : Math.max(1, rest.toMillis()));
+        stop(server);
     }
 
-    /**
-     * Waits for running requests, for {@link #STOP_PATIENCE} at most, cuts off those that have not ended, and closes the port. May be
-     * called twice.
-     */
     @Override
     public void close() {
-        stopServing();
-        if (closed.compareAndSet(false, true)) {
-            end.countDown();
-            access.close();
-            sockets.closeAll();
-            stop(javalin.jettyServer().server());
-        }
+        close(STOP_PATIENCE);
     }
 
     /** Stops Jetty itself, because Javalin reports slow clients as a failure of the server. */

@@ -2,6 +2,7 @@ package dev.parley.http.server;
 
 import dev.parley.coordination.tls.NodeTls;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.alpn.server.ALPNServerConnectionFactory;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.EndPoint;
@@ -22,15 +23,20 @@ final class PortProtocols {
     private PortProtocols() {}
 
     /** @return the first one takes a new connection */
-    static ConnectionFactory[] of(HttpConfiguration http, Optional<NodeTls> tls) {
+    static ConnectionFactory[] of(HttpConfiguration http, Optional<NodeTls> tls, CompletableFuture<?> mayServeGrpc) {
         var http1 = new Http1Connections(http);
-        var upgrade = new GrpcConnections(http, "h2c");
+        var upgrade = new GrpcConnections(http, "h2c", mayServeGrpc);
         return tls.map(ours -> {
                     SslConnectionFactory secure = secure(ours);
                     ConnectionFactory first =
                             ours.mode().takesPlainText() ? new DetectorConnectionFactory(secure) : secure;
                     return new ConnectionFactory[] {
-                        first, http1, upgrade, negotiation(), new GrpcConnections(http, HTTP_2), forPeers(http1)
+                        first,
+                        http1,
+                        upgrade,
+                        negotiation(),
+                        new GrpcConnections(http, HTTP_2, mayServeGrpc),
+                        forPeers(http1)
                     };
                 })
                 .orElseGet(() -> new ConnectionFactory[] {http1, upgrade});

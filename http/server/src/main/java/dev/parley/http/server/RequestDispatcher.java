@@ -19,6 +19,7 @@ import dev.parley.http.audit.AuditClass;
 import dev.parley.http.audit.Trail;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Conditions;
+import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.PathKeys;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
@@ -29,6 +30,8 @@ import dev.parley.store.access.Need;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.DamagedTables;
 import dev.parley.store.storage.StateView;
+import dev.parley.store.turns.TurnDenied;
+import dev.parley.store.turns.Turns;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
@@ -331,6 +334,7 @@ final class RequestDispatcher {
         }
 
         void fail(Throwable failure) {
+            Turns.commit();
             switch (failure) {
                 case Problem problem
                 when mayBeOnSharedThread && problem.type() == ProblemType.FORBIDDEN -> {
@@ -347,6 +351,8 @@ final class RequestDispatcher {
                     trail.answered(CLIENT_GONE);
                     sender.abort(gone);
                 }
+                case TurnDenied denied ->
+                    fail(denied.isClientGone() ? new Request.ClientGone(denied) : HeapShare.full());
                 case DamagedTables damage ->
                     complete(refused(
                             request,
@@ -396,6 +402,7 @@ final class RequestDispatcher {
         }
 
         private void complete(Answer made) {
+            Turns.commit();
             if (match.isPresent() && match.get().route().agreed() && !made.isRevisionKnown()) {
                 made.revision(revision());
             }

@@ -1,6 +1,7 @@
 package dev.parley.http.server;
 
 import dev.parley.http.message.HeapShare;
+import dev.parley.store.turns.Turns;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -31,6 +32,9 @@ final class ResponseBody extends OutputStream {
 
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
+        if (heap != HeapShare.UNBOUNDED) { // other nodes never wait for clients
+            Turns.step(length);
+        }
         // The whole array stays in memory during the write, and its writer usually has another buffer of that size.
         long counted =
                 length > HeapShare.UNCOUNTED_BYTES ? (long) bytes.length + Math.min(length, NEVER_REFUSED_BYTES) : 0;

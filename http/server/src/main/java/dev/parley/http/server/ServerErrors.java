@@ -4,9 +4,11 @@ import dev.parley.http.message.Answer;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.RequestIds;
+import java.nio.channels.ClosedChannelException;
 import java.util.Optional;
 import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.io.QuietException;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.handler.ErrorHandler;
@@ -34,7 +36,9 @@ final class ServerErrors extends ErrorHandler {
         int status = cause instanceof HttpException http ? http.getCode() : response.getStatus();
         String id = idOf(request);
         ProblemType type = type(status);
-        if (type == ProblemType.INTERNAL) {
+        // Jetty also asks for an error page if the client has cancelled its call or closed its connection.
+        boolean isClientGone = cause instanceof QuietException || cause instanceof ClosedChannelException;
+        if (type == ProblemType.INTERNAL && !isClientGone) {
             LOG.atError()
                     .addKeyValue("request_id", id)
                     .setCause(cause)

@@ -29,6 +29,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Sends random methods, paths, headers, encodings and bodies, and well-formed requests with damaged bytes. The server must neither
  * fail nor hang nor answer with HTML, and a refused request must change nothing.
  */
+@Tag("slow")
 class FuzzTest {
     private static final int REQUESTS = 500;
     private static final int CALLS = 10_000;

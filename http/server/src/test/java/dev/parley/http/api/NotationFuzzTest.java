@@ -25,6 +25,7 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Timeout;
  * be stored in a form that can be read again, or be refused without changing anything.
  */
 @Timeout(120)
+@Tag("slow")
 class NotationFuzzTest {
     private static final int CASES = 400;
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;

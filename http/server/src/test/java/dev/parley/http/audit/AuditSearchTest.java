@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,6 +125,7 @@ final class AuditSearchTest {
     }
 
     @Test
+    @Tag("slow")
     void aPageExaminesOnlyPartOfALargeLog() throws IOException {
         try (AuditFiles files = files(AuditFiles.BYTES_MAX)) {
             files.append(List.of(request(1, "ann", "needle", 200)));

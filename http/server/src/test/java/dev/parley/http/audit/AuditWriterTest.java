@@ -19,9 +19,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 final class AuditWriterTest {
     private static final AuditEntry.Answered REQUEST = new AuditEntry.Answered(
             0, "ann", "", "PUT", "/v1/hooks/<id>", AuditObjects.of(), 200, 0, "", "", AuditOutcome.DONE, "");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.client.Check;
 import dev.parley.client.ClusterConfig;
 import dev.parley.client.ConditionalWrite;
@@ -23,13 +24,17 @@ import dev.parley.client.ParleyClient;
 import dev.parley.client.ParleyException;
 import dev.parley.client.ProcessClient;
 import dev.parley.client.Registration;
+import dev.parley.client.RunSchedule;
 import dev.parley.client.TransactionResult;
 import dev.parley.client.Value;
 import dev.parley.client.WatchEvent;
+import dev.parley.client.bind.VerbatimJson;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,6 +47,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
@@ -125,6 +132,67 @@ abstract class ClientCallsContract {
         assertRefused("path-conflict", () -> config.setClusterWide(Map.of("db/host", 1, "db/url/port", 2)));
         assertEquals(Optional.empty(), config.get("db/host", String.class));
         assertEquals("b", config.get("db/url", String.class).orElseThrow().value());
+    }
+
+    @Test
+    void fencesAccumulateUnlessTheyNameTheSameLock() {
+        ParleyClient parley = client();
+        HeldLock ended = parley.lead("index", "web-1", Duration.ZERO).orElseThrow();
+        ended.close();
+        try (HeldLock lock = parley.lock("index", Duration.ZERO).orElseThrow();
+                HeldLock term = parley.lead("index", "web-1", Duration.ZERO).orElseThrow()) {
+            for (List<HeldLock> order : List.of(List.of(ended, lock), List.of(lock, ended))) {
+                KeyClient keys = parley.keys().fencedBy(order.get(0)).fencedBy(order.get(1));
+                ClusterConfig config = parley.config().fencedBy(order.get(0)).fencedBy(order.get(1));
+                keys.fencedBy(term).put("k", "current");
+                config.fencedBy(term).setClusterWide("k", "current");
+
+                assertRefused("fenced", () -> keys.put("k", "stale"));
+                assertRefused("fenced", () -> keys.commit(KeyTransaction.of(KeyOperation.put("k", "stale"))));
+                assertRefused("fenced", () -> config.setClusterWide("k", "stale"));
+            }
+            HeldLock released = parley.lock("printer", Duration.ZERO).orElseThrow();
+            released.close();
+            KeyClient keys = parley.keys().fencedBy(released).fencedBy(term);
+            assertRefused("fenced", () -> keys.delete("k"));
+        }
+    }
+
+    @Test
+    void unchangedPrefixesAccumulateWithTheOldestRevision() {
+        ClusterConfig config = client().config();
+        long before = config.setClusterWide("cache/size", 1).revision();
+        long after = config.setClusterWide("db/host", "a").revision();
+        List<String> db = List.of("db/");
+        List<String> cache = List.of("cache/");
+        for (ClusterConfig stale : List.of(
+                config.ifUnchanged(db, before).ifUnchanged(cache, after),
+                config.ifUnchanged(cache, after).ifUnchanged(db, before))) {
+            stale.ifUnchanged(db, after).setClusterWide("k", "current");
+            assertRefused("precondition-failed", () -> stale.setClusterWide("k", "stale"));
+        }
+    }
+
+    @Test
+    void noOptionOfAChangeDropsAnEarlierCondition() {
+        ParleyClient parley = client();
+        ClusterConfig config = parley.config();
+        long before = config.setClusterWide("db/host", "a").revision();
+        long after = config.setClusterWide("db/host", "b").revision();
+        HeldLock ended = parley.lock("ended", Duration.ZERO).orElseThrow();
+        ended.close();
+        try (HeldLock lock = parley.lock("held", Duration.ZERO).orElseThrow()) {
+            Consumer<ClusterConfig> change = view -> view.fencedBy(lock)
+                    .withComment("why")
+                    .waitingForAll()
+                    .ifUnchanged(List.of("cache/"), after)
+                    .setClusterWide("db/host", "c");
+            ClusterConfig changed = config.ifUnchanged(List.of("db/"), before);
+            assertRefused("precondition-failed", () -> change.accept(config.ifRevision(before)));
+            assertRefused("precondition-failed", () -> change.accept(changed.ifRevision(after)));
+            assertRefused("fenced", () -> change.accept(config.fencedBy(ended).ifRevision(after)));
+            change.accept(config.ifRevision(after));
+        }
     }
 
     @Test
@@ -265,6 +333,127 @@ abstract class ClientCallsContract {
         assertRefused("", () -> parley.oncePer("report", YEAR, forbidden));
     }
 
+    static JsonNode lastRun(ParleyClient parley) {
+        String text = parley.keys()
+                .get("once-per/report")
+                .map(entry -> entry.value().text())
+                .orElse("{}");
+        return VerbatimJson.parse(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static void awaitInterrupt() {
+        assertThrows(InterruptedException.class, () -> Thread.sleep(Duration.ofMinutes(1)));
+    }
+
+    @Test
+    void aRunRecordsItsResultAndTheNextDueTime() {
+        ParleyClient parley = client();
+        Instant due = Instant.now();
+        Instant next = due.plus(YEAR);
+        assertThrows(
+                IllegalStateException.class,
+                () -> parley.runOnce("report", due, () -> {
+                    throw new IllegalStateException("the disk is full");
+                }));
+        assertEquals("failed", lastRun(parley).path("state").asText());
+        assertFalse(lastRun(parley).has("next"));
+
+        parley.runOnce("report", RunSchedule.at(due.plusSeconds(1), after -> next), term -> {
+            JsonNode run = lastRun(parley);
+            assertEquals("running", run.path("state").asText());
+            assertEquals("failed", run.path("previous").asText());
+            assertEquals(term.token(), run.path("term").asLong());
+            Thread.currentThread().interrupt();
+        });
+        assertTrue(Thread.interrupted(), "the program's own interrupt stays");
+        assertEquals("done", lastRun(parley).path("state").asText());
+        assertEquals(next.getEpochSecond(), lastRun(parley).path("next").asLong());
+
+        parley.runOnce("report", due.plusSeconds(2), () -> parley.keys().delete("once-per/report"));
+        assertEquals(Optional.empty(), parley.keys().get("once-per/report"));
+    }
+
+    @Test
+    void aRunThatLosesItsTermIsInterruptedAndLeavesItsSuccessorsRecordAlone() {
+        ParleyClient other = client();
+        Instant due = Instant.now();
+
+        assertTrue(client().runOnce("report", due, () -> {
+            Thread.startVirtualThread(this::expireLeases);
+            awaitInterrupt();
+            assertTrue(other.runOnce("report", due.plusSeconds(1), () -> {}));
+            Thread.currentThread().interrupt();
+        }));
+
+        assertFalse(Thread.interrupted());
+        assertEquals(due.getEpochSecond() + 1, lastRun(other).path("start").asLong());
+    }
+
+    @Test
+    void closingAClientInterruptsARunAndWaitsForIt() {
+        ParleyClient parley = client();
+
+        parley.runOnce("report", RunSchedule.every(YEAR), term -> {
+            Thread.startVirtualThread(parley::close);
+            awaitInterrupt();
+            parley.keys().fencedBy(term).put("checkpoint", "saved");
+        });
+
+        assertEquals("done", lastRun(client()).path("state").asText());
+    }
+
+    private static Executable refusal(String type, Executable call) {
+        return () -> assertRefused(type, call);
+    }
+
+    @Test
+    void malformedNamesKindsAndSizesAreRefused() {
+        ParleyClient parley = client();
+        for (String name : List.of("a b", "orders/7", "-a", "a:1", "grün", "a".repeat(129))) {
+            Assertions.assertAll(
+                    name,
+                    refusal("malformed-path", () -> parley.lock(name, Duration.ZERO)),
+                    refusal("malformed-path", () -> parley.lead(name, "", Duration.ZERO)),
+                    refusal("specification-faulty", () -> parley.processes()
+                            .registerSingleton(name, "heartbeat", Map.of("key", "k"))));
+        }
+        Assertions.assertAll(
+                refusal("specification-faulty", () -> parley.processes()
+                        .registerSingleton("beat", "hartbeat", Map.of())),
+                refusal("malformed-key", () -> parley.keys().put("ü".repeat(513), "")),
+                refusal("malformed-key", () -> parley.keys().commit(KeyTransaction.of(KeyOperation.get("")))),
+                refusal("malformed-key", () -> parley.keys().commit(KeyTransaction.of(KeyOperation.get("a\0")))),
+                refusal("body-too-large", () -> parley.keys()
+                        .commit(KeyTransaction.of(KeyOperation.put("k", "v".repeat(1_000_001))))),
+                refusal("body-too-large", () -> parley.lead("indexer", "v".repeat(4_097), Duration.ZERO)),
+                refusal("malformed-field", () -> parley.lease(Duration.ofMillis(999))),
+                refusal("malformed-field", () -> parley.lease(Duration.ofHours(25))));
+        assertTrue(
+                parley.lead("a._-".repeat(32), "v".repeat(4_096), Duration.ZERO).isPresent());
+        parley.keys().put("ü".repeat(512), "v".repeat(1_000_000));
+    }
+
+    @Test
+    void aMalformedTransactionIsRefusedEvenInTheBranchThatIsNotTaken() {
+        KeyClient keys = client().keys();
+        KeyOperation put = KeyOperation.put("k/b", "1");
+        KeyOperation deleteAll = KeyOperation.deleteAll(Keys.withPrefix("k/"));
+        KeyOperation deleteBefore = KeyOperation.deleteAll(Keys.between("a", "k/b"));
+        Assertions.assertAll(Stream.<List<KeyOperation>>of(
+                        List.of(put, put),
+                        List.of(put, KeyOperation.delete("k/b")),
+                        List.of(deleteAll, put),
+                        List.of(deleteAll, deleteBefore),
+                        List.of(new KeyOperation.List(Keys.withPrefix("k/"), 0)),
+                        List.of(new KeyOperation.List(Keys.withPrefix("k/"), 1_001)),
+                        Collections.nCopies(129, KeyOperation.get("k")))
+                .map(branch -> refusal(
+                        "malformed-field", () -> keys.commit(new KeyTransaction(List.of(), List.of(put), branch)))));
+        assertEquals(Optional.empty(), keys.get("k/b"));
+        keys.commit(KeyTransaction.of(deleteBefore, put, KeyOperation.put("k/bb", "2"))
+                .otherwise(Collections.nCopies(128, KeyOperation.get("k")).toArray(KeyOperation[]::new)));
+    }
+
     @Test
     void anInstanceIsListedAgainAfterAnExpiryOrADeletion() throws Exception {
         ParleyClient parley = client();
@@ -299,11 +488,31 @@ abstract class ClientCallsContract {
         ProcessClient processes = client().processes();
         processes.registerSingleton("beat", "heartbeat", Map.of("key", "beat"));
 
-        assertRefused("name-taken", () -> processes.registerSingleton("beat", "heartbeat", Map.of("key", "other")));
+        ParleyException taken = assertRefused(
+                "name-taken", () -> processes.registerSingleton("beat", "heartbeat", Map.of("key", "other")));
+        assertTrue(taken.toString().contains("parley process update beat"), taken::toString);
         assertTrue(processes.get("beat").isPresent());
         processes.remove("beat");
         processes.remove("beat");
         assertEquals(Optional.empty(), processes.get("beat"));
+    }
+
+    @Test
+    void stoppingTheTasksLeavesTheClientUsable() throws Exception {
+        ParleyClient parley = client();
+        HeldLock lock = parley.lock("printer", Duration.ZERO).orElseThrow();
+        parley.register("orders", "a:1");
+        parley.group("workers").join("w1", 4);
+        parley.singleton("indexer", this::serve);
+        next(terms);
+        LiveValue<List<String>> orders = parley.instances("orders");
+
+        parley.stopTasks();
+
+        assertEquals(Optional.empty(), parley.leader("indexer"));
+        assertEquals(List.of(), parley.group("workers").members());
+        parley.keys().fencedBy(lock).put("services/orders/other", "b:1");
+        awaitValue(List.of("b:1"), orders::get);
     }
 
     @Test

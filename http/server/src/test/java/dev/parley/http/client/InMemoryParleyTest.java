@@ -10,6 +10,7 @@ import dev.parley.client.ConfigBinding;
 import dev.parley.client.InMemoryParley;
 import dev.parley.client.LiveValue;
 import dev.parley.client.ParleyClient;
+import dev.parley.client.Registration;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,8 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -29,6 +32,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class InMemoryParleyTest extends ClientCallsContract {
     private final InMemoryParley cluster = new InMemoryParley();
+
+    InMemoryParleyTest() {
+        cluster.declarePlugInKinds();
+    }
 
     @AfterEach
     void close() {
@@ -77,6 +84,17 @@ class InMemoryParleyTest extends ClientCallsContract {
     }
 
     @Test
+    void aJobResignsAfterAFailedRun() throws Exception {
+        client().oncePer("report", Duration.ofSeconds(1), (start, term) -> {
+            terms.add(term);
+            throw new IllegalStateException("the disk is full");
+        });
+
+        long failedTerm = next(terms).token();
+        assertTrue(next(terms).token() > failedTerm, "the next run needs a new term");
+    }
+
+    @Test
     void aServiceStartsDuringAnOutage() throws Exception {
         ParleyClient parley = client();
         LiveValue<List<String>> orders = parley.instances("orders");
@@ -112,6 +130,44 @@ class InMemoryParleyTest extends ClientCallsContract {
 
         assertFalse(next(terms).isHeld());
         assertEquals(Optional.empty(), client().leader("migration"));
+    }
+
+    @Test
+    void aTaskThatClosesItselfAndGoesOnLosesItsTerm() throws Exception {
+        var task = new CompletableFuture<Registration>();
+        var testEnded = new Semaphore(0);
+        task.complete(client().singleton("indexer", term -> {
+            task.join().close();
+            testEnded.acquireUninterruptibly();
+        }));
+        client().singleton("indexer", this::serve);
+
+        next(terms);
+        testEnded.release();
+    }
+
+    @Test
+    void anyKindIsAcceptedUntilThePlugInsAreDeclared() {
+        try (var undeclared = new InMemoryParley()) {
+            assertEquals(
+                    "pending",
+                    undeclared
+                            .client()
+                            .processes()
+                            .registerSingleton("mail", "mailer", Map.of())
+                            .state());
+        }
+    }
+
+    @Test
+    void aDeclaredKindIsAccepted() {
+        cluster.declarePlugInKinds("mailer");
+
+        assertEquals(
+                "pending",
+                client().processes()
+                        .registerSingleton("mail", "mailer", Map.of())
+                        .state());
     }
 
     @Test

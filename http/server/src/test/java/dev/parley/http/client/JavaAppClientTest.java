@@ -56,6 +56,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Application bindings and the cache of the Java client against a real node. Each test has an application and a client name of its own. */
 @ParameterizedClass
 @ValueSource(ints = {JavaAppClientTest.LEVEL_OF_1_0, EntryCodec.FORMAT_LEVEL})
+@Tag("slow")
 class JavaAppClientTest {
     /** At this format level, a node ignores verdicts in polls. */
     static final int LEVEL_OF_1_0 = 11;

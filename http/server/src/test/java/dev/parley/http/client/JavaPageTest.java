@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The examples on the page of the Java client compile, and print what their last comments say. */
+@Tag("slow")
 class JavaPageTest {
     private static final Path PAGE = Path.of("../..", "docs", "reference", "java.md");
     private static final Pattern BLOCK = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);

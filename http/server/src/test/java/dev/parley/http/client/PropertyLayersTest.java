@@ -11,8 +11,10 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class PropertyLayersTest {
     private static final List<String> PATHS = List.of(
             "db/hosts", "db.hosts", "db.hosts[0]", "db.hosts[1]/port", "db.hosts.a", "db/[~1a~0]", "db.hosts[a]");

@@ -36,6 +36,7 @@ import org.awaitility.core.ConditionTimeoutException;
 import org.eclipse.jetty.http.HttpFields;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.Test;
  * stands for its base64, {@code NEW} for a name that was not used yet, and {@code LEASE} for a lease of the application. Beside {@code ok},
  * 401 and 403, a client can get a watch that is {@code canceled} for lack of a right, or a stream that stays open and {@code silent}.
  */
+@Tag("slow")
 final class EtcdRightsMatrixTest {
     private static final String TABLE = "etcd-matrix.csv";
     private static final Pattern BYTES = Pattern.compile("<([^>]*)>");

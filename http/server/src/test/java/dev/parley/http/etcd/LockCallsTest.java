@@ -20,6 +20,7 @@ import dev.parley.http.etcd.message.RangeRequest;
 import dev.parley.http.etcd.message.RangeResponse;
 import dev.parley.http.etcd.message.UnlockRequest;
 import dev.parley.http.message.HeapShare;
+import dev.parley.http.message.WaitTime;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
@@ -54,12 +55,14 @@ class LockCallsTest {
     private static final long WAITING = 2;
 
     private final SingleNode node = SingleNode.start();
+    private final Queue<Runnable> goneListeners = new ConcurrentLinkedQueue<>();
     private final Link link = new Link();
     private final EtcdApi api = new EtcdApi(TestEtcdNodes.of(link));
     private final ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor();
 
     /** The node's replica, whose commands can be refused or delayed, and whose state can stand still. */
     private final class Link implements Replica {
+        private final AtomicInteger reads = new AtomicInteger();
         private final AtomicInteger decided = new AtomicInteger();
         private final Queue<Runnable> delayed = new ConcurrentLinkedQueue<>();
         private volatile boolean refuses;
@@ -88,6 +91,7 @@ class LockCallsTest {
 
         @Override
         public void read(boolean stale, long revisionMin, Duration timeout, Consumer<Reading> answered) {
+            reads.incrementAndGet();
             if (stale && old.isPresent()) {
                 answered.accept(new Reading.Ready(old.get(), 0));
             } else {
@@ -143,7 +147,8 @@ class LockCallsTest {
     private String lock(long lease, Optional<Duration> deadline, BooleanSupplier over) {
         LockRequest request =
                 LockRequest.newBuilder().setName(NAME).setLease(lease).build();
-        var scope = new CallScope(Caller.ANYBODY, deadline, HeapShare.UNBOUNDED, over);
+        var scope = new CallScope(
+                Caller.ANYBODY, deadline, HeapShare.UNBOUNDED, over, new WaitTime(() -> 0), goneListeners::add);
         return ((LockResponse) ask("v3lockpb.Lock/Lock", request, scope))
                 .getKey()
                 .toStringUtf8();
@@ -190,12 +195,26 @@ class LockCallsTest {
     }
 
     @Test
+    void aWaiterReadsTheQueueAgainOnlyAfterAChange() {
+        int before = link.reads.get();
+
+        var waiting = waits(Optional.empty(), () -> false);
+
+        await().during(Duration.ofMillis(1_500)).atMost(PATIENCE).until(() -> link.reads.get() == before + 1);
+        ask(
+                "etcdserverpb.Lease/LeaseRevoke",
+                LeaseRevokeRequest.newBuilder().setID(WAITING).build());
+        assertEquals("mutex: session is expired", failure(waiting));
+    }
+
+    @Test
     void aKeyThatCannotBeDeletedAtOnceIsDeletedLater() {
         var over = new AtomicBoolean();
         var waiting = waits(Optional.empty(), over::get);
         awaitKeys("m/1", "m/2");
         link.refuses = true;
         over.set(true);
+        goneListeners.forEach(Runnable::run);
         failure(waiting);
         assertEquals(List.of("m/1", "m/2"), keys());
         link.refuses = false;
@@ -221,6 +240,7 @@ class LockCallsTest {
         var second = waits(Optional.empty(), () -> false);
         await().atMost(PATIENCE).until(() -> link.decided.get() > before);
         over.set(true);
+        goneListeners.forEach(Runnable::run);
         failure(first);
         unlock();
         assertEquals("m/2", second.get(1, TimeUnit.MINUTES));

@@ -10,6 +10,7 @@ import dev.parley.http.api.caller.Caller;
 import dev.parley.http.etcd.message.WatchCreateRequest;
 import dev.parley.http.etcd.message.WatchResponse;
 import dev.parley.http.message.HeapShare;
+import dev.parley.http.message.StreamMemory;
 import dev.parley.http.server.MeteredReplica;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Submission;
@@ -29,11 +30,13 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Drives the watches of one stream from the test's thread, and counts their work. */
+@Tag("slow")
 class OpenWatchesTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Duration PROGRESS_INTERVAL = Duration.ofHours(1);
@@ -46,10 +49,14 @@ class OpenWatchesTest {
             replica,
             new WatchMessages(new Headers(TestEtcdNodes.of(node.replica()))),
             () -> System.nanoTime() + skippedNanos.get(),
-            new SharedEvents(),
+            new OutgoingEvents(
+                    new SharedEvents(),
+                    new StreamMemory(new HeapShare(Long.MAX_VALUE).part(), () -> 0, () -> false),
+                    bytes -> 0),
             new HeapShare(Long.MAX_VALUE).part(),
             PROGRESS_INTERVAL,
-            ended -> {});
+            ended -> {},
+            () -> false);
 
     @AfterEach
     void stop() {

@@ -17,6 +17,7 @@ import dev.parley.http.etcd.message.WatchCreateRequest;
 import dev.parley.http.etcd.message.WatchRequest;
 import dev.parley.http.etcd.message.WatchResponse;
 import dev.parley.http.message.HeapShare;
+import dev.parley.http.message.StreamMemory;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Command.LeaseChoice;
 import dev.parley.store.command.Command.Precondition;
@@ -36,6 +37,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
@@ -54,6 +56,7 @@ class WatchSessionTest {
     private final Semaphore taken = new Semaphore(0);
     private volatile Consumer<Consumer<Replica.Change>> onWait = resting::add;
     private volatile Thread sender;
+    private final HeapShare heap = new HeapShare(1 << 20);
     private final WatchSession session = new WatchSession(
             new Told(),
             new Headers(node()),
@@ -110,8 +113,7 @@ class WatchSessionTest {
 
     /** Takes as many messages as the test allows. */
     private final class Client implements EtcdExchange {
-        private final CallScope scope =
-                new CallScope(Caller.ANYBODY, Optional.empty(), new HeapShare(Long.MAX_VALUE).part(), () -> false);
+        private final CallScope scope = new CallScope(Caller.ANYBODY, Optional.empty(), heap.part(), () -> false);
 
         @Override
         public <M extends Message> Optional<M> next(M type) {
@@ -329,5 +331,21 @@ class WatchSessionTest {
         }
         assertEquals(revision, next.getHeader().getRevision());
         assertEquals(revision, seen);
+    }
+
+    @Test
+    void aWatchKeepsItsPlaceWhileItWaitsForMemory() throws Exception {
+        long large = put("a", 100_000);
+        long small = put("a", 1);
+        taken.release(1_000);
+        try (HeapShare.Part others = heap.part()) {
+            others.require(1 << 20);
+            watch("a", large);
+            assertTrue(next().getCreated());
+            await().atMost(Duration.ofMinutes(1)).until(() -> LockSupport.getBlocker(sender) instanceof StreamMemory);
+            assertTrue(sent.isEmpty());
+        }
+        assertEquals(List.of(large, small), remainingRevisions());
+        assertTrue(heap.part().take(1 << 20));
     }
 }

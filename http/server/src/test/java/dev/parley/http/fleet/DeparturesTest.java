@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.http.fleet.InstancePoll.Verdict;
 import dev.parley.store.canary.PauseCause;
+import dev.parley.store.canary.TargetMarks;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.RolloutCommand;
@@ -18,22 +19,28 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What becomes of a stage of one minute whose canaries leave, fork, or use only a part of the change. */
+/** What becomes of a stage of one minute whose canaries leave, fork, need a restart, or use only a part of the change. */
+@Tag("slow")
 final class DeparturesTest {
     private static final Target ORDERS = new Target("orders", List.of("prod"));
     private static final Audience ONE = Audience.ofInstances(1, List.of());
 
-    private final SimulatedCluster cluster = new SimulatedCluster(EntryCodec.FORMAT_LEVEL);
+    private SimulatedCluster cluster = new SimulatedCluster(EntryCodec.FORMAT_LEVEL);
     private final List<Program> live = new ArrayList<>();
     private int starts;
     private long id;
+
+    /** The names that a program reads only when it starts. */
+    private List<String> readAtStart = List.of();
 
     /** Confirms every value at once. */
     private final class Program {
@@ -41,6 +48,8 @@ final class DeparturesTest {
         final InstanceIdentity identity;
         final String parent;
         Optional<VersionTag> version = Optional.empty();
+        boolean hasStartedWithValue;
+        int startSeconds;
 
         Program(String name, String uses, String parent) {
             this.name = name;
@@ -53,10 +62,29 @@ final class DeparturesTest {
                     new ProgramScope(List.of(), uses));
         }
 
+        boolean hasValue() {
+            return version.filter(tag -> tag.rollouts().contains(id)).isPresent();
+        }
+
+        void confirm() {
+            boolean needsRestart = hasValue()
+                    && !hasStartedWithValue
+                    && identity.scope().uses().isEmpty();
+            var restart = new RestartNames(needsRestart ? readAtStart : List.of(), true);
+            poll(
+                    version.isEmpty() || startSeconds > 0 || !restart.isEmpty() ? Verdict.TRYING : Verdict.HEALTHY,
+                    false,
+                    restart);
+        }
+
         void poll(Verdict verdict, boolean isOrderly) {
-            version = Optional.of(
-                    cluster.poll(identity, new InstancePoll(verdict, version, version, "", parent, isOrderly))
-                            .tag());
+            poll(verdict, isOrderly, RestartNames.NONE);
+        }
+
+        void poll(Verdict verdict, boolean isOrderly, RestartNames restart) {
+            var poll = new InstancePoll(verdict, version, version, "", parent, isOrderly, restart);
+            version = Optional.of(cluster.poll(identity, poll).tag());
+            hasStartedWithValue |= poll.isFirst() && hasValue();
         }
 
         void leave(boolean isOrderly) {
@@ -91,6 +119,7 @@ final class DeparturesTest {
 
     private void begin(int instances, Audience... audiences) {
         IntStream.range(0, instances).forEach(i -> start("web-" + i));
+        live.forEach(Program::confirm);
         var one = new RolloutPlan.Threshold(1, false);
         var stages = Stream.of(audiences)
                 .map(audience -> new RolloutPlan.Stage(audience, Duration.ofMinutes(1)))
@@ -106,8 +135,9 @@ final class DeparturesTest {
     /** Returns the cause of a pause, or else the state. */
     private String after(int seconds) {
         for (int i = 0; i < seconds && cluster.rollout(id).isUnderWay(); i++) {
-            live.forEach(program -> program.poll(Verdict.HEALTHY, false));
-            live.forEach(program -> program.poll(Verdict.HEALTHY, false));
+            live.forEach(Program::confirm);
+            live.forEach(Program::confirm);
+            live.forEach(program -> program.startSeconds--);
             cluster.takeCensus(cluster.rollout(id), fleet());
             cluster.tick(1);
         }
@@ -118,11 +148,7 @@ final class DeparturesTest {
     }
 
     private List<Program> canaries() {
-        return live.stream()
-                .filter(program -> program.version
-                        .filter(tag -> tag.rollouts().contains(id))
-                        .isPresent())
-                .toList();
+        return live.stream().filter(Program::hasValue).toList();
     }
 
     private Program restart(Program program, boolean isOrderly) {
@@ -308,5 +334,105 @@ final class DeparturesTest {
         assertEquals("DEPARTURES", after(0));
         cluster.must(new RolloutCommand.AcceptUntried(id, List.of("orders"), ""));
         assertEquals("FINISHED", after(20));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0, 0", "true, 100, 40", "false, 0, 0", "false, 40, 40", "false, 100, 0", "false, 100, 40"})
+    void oneRestartTriesAValueForAllStages(boolean keepsName, int restartAfter, int downSeconds) {
+        readAtStart = List.of("DB_POOL");
+        begin(4, ONE, new Audience(100, List.of()));
+        after(restartAfter);
+        Program canary = canaries().getFirst();
+        canary.leave(true);
+        after(downSeconds);
+        Program successor = start(keepsName ? canary.name : "successor");
+        successor.startSeconds = 40;
+        start("bystander");
+
+        after(40 + 50);
+        assertEquals(List.of(successor), canaries());
+        assertEquals("FINISHED", after(80));
+    }
+
+    @Test
+    void aValueThatNeedsARestartWaitsForItAndStopsIfTheStartFails() {
+        readAtStart = List.of("db.pool");
+        begin(3, ONE);
+        assertEquals("RESTART", after(700));
+        assertTrue(cluster.rollout(id).reason().contains("restart " + canaries().getFirst().name));
+        assertEquals(Set.of(), TargetMarks.of(cluster.map, id).tried());
+
+        Program successor = start("successor");
+        successor.confirm();
+        successor.poll(Verdict.REJECTED, false);
+        assertEquals("STOPPED", after(0));
+    }
+
+    @Test
+    void aRestartForAnotherNameHoldsNothingUp() {
+        readAtStart = List.of("db.pool-timeout");
+        begin(3, ONE);
+        assertEquals("FINISHED", after(60));
+    }
+
+    @Test
+    void aSecondBindingOfTheSameProcessIsNoStart() {
+        readAtStart = List.of("db.pool");
+        start("web-0", "db", "");
+        begin(1, ONE);
+        assertEquals("RESTART", after(200));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void continuingReleasesAllStagesUnlessAProtectionInsistsOnACanary(boolean isProtected) {
+        readAtStart = List.of("db.pool");
+        if (isProtected) {
+            cluster.protect("prod");
+        }
+        begin(3, ONE, new Audience(100, List.of()));
+        assertEquals("RESTART", after(60));
+        resume();
+        if (isProtected) {
+            assertEquals("RESTART", after(5));
+            cluster.must(new RolloutCommand.AcceptUntried(id, List.of("orders"), ""));
+        }
+        assertEquals("FINISHED", after(70));
+        assertEquals(Set.of(), TargetMarks.of(cluster.map, id).tried());
+    }
+
+    @Test
+    void aStartDoesNotEndThePauseOfAnOperator() {
+        readAtStart = List.of("db.pool");
+        begin(3, ONE);
+        after(60);
+        cluster.must(new RolloutCommand.SteerRollout(id, RolloutCommand.Wish.PAUSE, ""));
+        restart(canaries().getFirst(), true);
+        assertEquals("OPERATOR", after(100));
+        resume();
+        assertEquals("FINISHED", after(5));
+    }
+
+    @Test
+    void startsThatKeepEndingReachAtMostThreeInstances() {
+        readAtStart = List.of("db.pool");
+        begin(3, ONE);
+        for (int i = 0; i < 20; i++) {
+            Program successor = start("successor-" + i);
+            after(5);
+            assertEquals(i < 3, successor.hasValue());
+            successor.leave(false);
+        }
+        assertEquals("DEPARTURES", after(0));
+    }
+
+    @Test
+    void anOlderFormatLevelWaitsForTheRestartWithoutAPause() {
+        cluster = new SimulatedCluster(EntryCodec.LEVEL_OF_STAYS);
+        readAtStart = List.of("db.pool");
+        begin(1, ONE);
+        assertEquals("RUNNING", after(200));
+        restart(canaries().getFirst(), true);
+        assertEquals("FINISHED", after(70));
     }
 }

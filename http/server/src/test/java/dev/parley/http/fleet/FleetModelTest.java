@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
  * choose other seeds, as in {@code .ci/test FleetModelTest -Dfleet.seeds=100000}. With {@code fleet.level}, the same fleets
  * show how the rules of an older format level fail.
  */
+@Tag("slow")
 final class FleetModelTest {
     private static final int LEVEL = Integer.getInteger("fleet.level", EntryCodec.FORMAT_LEVEL);
     private static final int FIRST = Integer.getInteger("fleet.first", 0);

@@ -157,6 +157,7 @@ final class SimulatedCluster {
 
     /** Records the report of a poll, and responds without waiting. */
     Response poll(InstanceIdentity instance, InstancePoll poll) {
+        poll.starts(map, instance).forEach(this::must);
         RolloutExposure exposure = exposure(instance);
         if (poll.mayHaveNews()) {
             InstanceReport report = poll.report(map, instance, exposure, layer -> false);

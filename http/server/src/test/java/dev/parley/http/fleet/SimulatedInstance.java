@@ -117,7 +117,8 @@ final class SimulatedInstance {
                 running,
                 "it failed",
                 parent == null ? "" : parent.identity().session(),
-                isOrderly);
+                isOrderly,
+                RestartNames.NONE);
     }
 
     boolean isConnected(int now) {

@@ -111,6 +111,24 @@ class JsonReaderTest {
                 reason, assertThrows(Problem.class, () -> JsonReader.read(body)).detail());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"blue", "'blue'", "15s", "1 2", "007", "10.0.0.1", "/var/log", "http://a\n", "\u00fcber"})
+    void aValueWithoutQuotesIsRefusedWithTheRemedy(String value) {
+        Problem refused = assertThrows(Problem.class, () -> JsonReader.written(Bytes.utf8(value), 1_000));
+
+        assertEquals(ProblemType.MALFORMED_JSON, refused.type());
+        assertEquals(
+                "The value must be JSON, so a string needs double quotes. In a shell, write '\"text\"'.",
+                refused.detail());
+    }
+
+    @Test
+    void aWordWithoutQuotesInsideAValueIsNamed() {
+        Problem refused = assertThrows(Problem.class, () -> JsonReader.written(Bytes.utf8("{\"a\":blue}"), 1_000));
+
+        assertEquals("'blue' is not a JSON value (line 1, column 6); a string needs double quotes.", refused.detail());
+    }
+
     @Test
     void aMarkAloneIsNoValue() {
         for (String charset : CHARSETS) {

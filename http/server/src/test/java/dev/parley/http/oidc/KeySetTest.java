@@ -25,9 +25,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The practices of RFC 8725 that concern keys and headers. */
+@Tag("slow")
 final class KeySetTest {
     private static final Payload CLAIMS = new Payload("{\"exp\":1}");
 

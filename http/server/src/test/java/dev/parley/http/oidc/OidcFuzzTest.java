@@ -16,11 +16,13 @@ import java.util.SplittableRandom;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Damaged tokens, key sets and responses are either read or refused with a checked exception. {@code -Dfuzz.seed} selects other damage. */
 @Timeout(300)
+@Tag("slow")
 final class OidcFuzzTest {
     private static final Pattern VALUE = Pattern.compile("(?<=\":)(\"[^\"]*\"|\\d+)");
     private static final List<String> VALUES = List.of(

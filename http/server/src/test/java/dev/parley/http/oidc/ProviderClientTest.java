@@ -18,8 +18,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class ProviderClientTest {
     private final AtomicLong nanos = new AtomicLong();
     private final TestProvider provider = new TestProvider();

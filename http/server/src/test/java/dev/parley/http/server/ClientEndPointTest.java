@@ -29,9 +29,11 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.util.Callback;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients that send before they have their answer, or send no request at all. */
+@Tag("slow")
 final class ClientEndPointTest {
     private static final byte SETTINGS = 4;
     private static final byte GO_AWAY = 7;
@@ -73,7 +75,9 @@ final class ClientEndPointTest {
         AtomicLong nanos = new AtomicLong();
         Server server = new Server();
         var connector = new KeepAliveConnector(
-                server, new Strangers(nanos::get, () -> true), new GrpcConnections(new HttpConfiguration(), "h2c"));
+                server,
+                new Strangers(nanos::get, () -> true),
+                new GrpcConnections(new HttpConfiguration(), "h2c", CompletableFuture.completedFuture(null)));
         connector.setHost("127.0.0.1");
         connector.setIdleTimeout(0); // Jetty's own timeout sends a GOAWAY, too
         server.addConnector(connector);
@@ -104,7 +108,7 @@ final class ClientEndPointTest {
         var connector = new KeepAliveConnector(
                 server,
                 new Strangers(System::nanoTime, () -> false),
-                new GrpcConnections(new HttpConfiguration(), "h2c"));
+                new GrpcConnections(new HttpConfiguration(), "h2c", CompletableFuture.completedFuture(null)));
         connector.setHost("127.0.0.1");
         server.addConnector(connector);
         server.setHandler(new Handler.Abstract.NonBlocking() {

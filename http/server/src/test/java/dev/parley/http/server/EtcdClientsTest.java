@@ -37,6 +37,7 @@ import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.StateView;
+import dev.parley.store.turns.Turns;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -47,6 +48,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.eclipse.jetty.http.HttpFields;
@@ -54,9 +56,11 @@ import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.Server;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What clients of etcd rely on that takes several calls, time, or a cluster without a quorum. */
+@Tag("slow")
 class EtcdClientsTest {
     private static final ByteString KEY = ByteString.copyFromUtf8("color");
 
@@ -173,7 +177,7 @@ class EtcdClientsTest {
                 jetty,
                 new Strangers(System::nanoTime, () -> false),
                 new Http1Connections(http),
-                new GrpcConnections(http, "h2c"));
+                new GrpcConnections(http, "h2c", CompletableFuture.completedFuture(null)));
         connector.setHost("127.0.0.1");
         connector.setIdleTimeout(200);
         jetty.addConnector(connector);
@@ -182,6 +186,7 @@ class EtcdClientsTest {
                 access,
                 Protocols.etcd(config, node, watches, access),
                 new HeapShare(1 << 20),
+                new Turns(System::nanoTime),
                 new Meters(node.replica(), node.facts(), node.board(), watches)));
         jetty.start();
         try (GrpcClient silent = new GrpcClient(connector.getLocalPort())) {

@@ -22,7 +22,7 @@ public final class FixedReplica implements Replica {
         this(results, reading, () -> true);
     }
 
-    FixedReplica(Function<Submission, Result> results, Reading reading, BooleanSupplier ready) {
+    public FixedReplica(Function<Submission, Result> results, Reading reading, BooleanSupplier ready) {
         this.results = results;
         this.reading = reading;
         this.ready = ready;

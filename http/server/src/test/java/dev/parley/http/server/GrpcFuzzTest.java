@@ -31,12 +31,14 @@ import java.util.Set;
 import org.eclipse.jetty.http.HttpFields;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Sends random and damaged requests to every call of the etcd API. Each call must end with a status that does not report a bug, and must
  * give back its memory. {@code -Dfuzz.seed} and {@code -Dfuzz.rounds} run other and longer sequences.
  */
+@Tag("slow")
 class GrpcFuzzTest {
     private static final long SEED = Long.getLong("fuzz.seed", 1);
     private static final int ROUNDS = Integer.getInteger("fuzz.rounds", 12);

@@ -52,8 +52,10 @@ import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http2.ErrorCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class GrpcHandlerTest {
     private static final ByteString KEY = ByteString.copyFromUtf8("color");
 
@@ -341,7 +343,7 @@ class GrpcHandlerTest {
     }
 
     @Test
-    void aWatchEndsWhenThereIsNoMemoryForItsEvent() throws Exception {
+    void aWatchEndsWhenItsEventExceedsAllTheMemory() throws Exception {
         restart(TestServer.startWithHeap(100_000));
         server.put("/v1/kv/first", "revision");
         WatchRequest create = WatchRequest.newBuilder()

@@ -22,12 +22,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Ranges of 9.6 MB, from a node that could not build more than half of that in memory. */
+@Tag("slow")
 class LargeRangeTest {
     private static final int KEYS = 32;
     private static final int VALUE_BYTES = 300_000;

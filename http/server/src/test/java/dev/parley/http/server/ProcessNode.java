@@ -9,11 +9,18 @@ import dev.parley.coordination.process.ProcessHost;
 import dev.parley.coordination.process.host.OutputConfig;
 import dev.parley.coordination.process.host.Supervisor;
 import dev.parley.coordination.process.kind.InstalledKinds;
+import dev.parley.coordination.process.kind.PeriodicWork;
 import dev.parley.coordination.process.kind.ProcessFactory;
 import dev.parley.http.api.process.ProcessService;
+import dev.parley.store.command.Command;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.LivenessCommand;
+import dev.parley.store.command.MemberCommand;
+import dev.parley.store.command.PlacementCommand;
 import dev.parley.store.command.Submission;
 import dev.parley.store.replica.SingleNode;
+import dev.parley.store.storage.StateView;
+import dev.parley.store.view.LiveMembers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,6 +42,8 @@ public final class ProcessNode implements AutoCloseable, ProcessService {
     private final Supervisor host;
     private final TestServer server;
     private boolean runs;
+    private volatile boolean inRun;
+    public final Set<String> draining = ConcurrentHashMap.newKeySet();
     public final Set<String> halts = ConcurrentHashMap.newKeySet();
 
     public ProcessNode(Path output) {
@@ -47,7 +56,7 @@ public final class ProcessNode implements AutoCloseable, ProcessService {
                 System::currentTimeMillis,
                 Duration.ofSeconds(5),
                 halts::add));
-        placer = new Placer(node.replica(), members -> Set.of(), System::nanoTime);
+        placer = new Placer(node.replica(), this::draining, System::nanoTime);
         server = TestServer.listen(node.replica(), this);
         node.replica().seekLeadership(true);
     }
@@ -61,6 +70,32 @@ public final class ProcessNode implements AutoCloseable, ProcessService {
         agent.start(host);
         placer.start();
         runs = true;
+    }
+
+    /** Adds a member that announces this ability, and never runs anything. */
+    public void addMember(String name, String ability) {
+        node.useNewestFormat();
+        submit(new MemberCommand.RegisterMember(
+                name, UUID.randomUUID(), "http://127.0.0.1:" + server.port(), EntryCodec.FORMAT_LEVEL));
+        submit(new LivenessCommand.Enter(name, UUID.randomUUID(), "1", List.of(), 1, LivenessCommand.Origin.NONE));
+        try (StateView view = node.replica().view().orElseThrow()) {
+            long memberEpoch = LiveMembers.find(view, name).orElseThrow().memberEpoch();
+            submit(new PlacementCommand.AnnounceAbilities(name, memberEpoch, List.of(ability)));
+        }
+    }
+
+    private void submit(Command command) {
+        node.replica().submit(Submission.of(command), Duration.ofSeconds(30));
+    }
+
+    @Override
+    public Set<String> draining(List<LiveMembers.LiveMember> members) {
+        return Set.copyOf(draining);
+    }
+
+    /** While a job is in a run, an update does not stop its instance. */
+    public void setInRun(boolean inRun) {
+        this.inRun = inRun;
     }
 
     public static void await(BooleanSupplier condition) {
@@ -117,7 +152,7 @@ public final class ProcessNode implements AutoCloseable, ProcessService {
     }
 
     /** Stands in for the schedule: remembers two runs and does nothing else. */
-    private static final class Remembering implements ProcessFactory {
+    private final class Remembering implements ProcessFactory {
         @Override
         public String kind() {
             return "cron";
@@ -130,11 +165,19 @@ public final class ProcessNode implements AutoCloseable, ProcessService {
 
         @Override
         public Work create(Instance instance) {
-            return () -> {
-                remember(instance, "2026-03-01T12:00:00Z", "done", "exit status 0");
-                remember(instance, "2026-03-01T12:00:01Z", "claimed", "");
-                while (!instance.isStopping()) {
-                    instance.pause(Duration.ofMinutes(1));
+            return new PeriodicWork() {
+                @Override
+                public void run() {
+                    remember(instance, "2026-03-01T12:00:00Z", "done", "exit status 0");
+                    remember(instance, "2026-03-01T12:00:01Z", "claimed", "");
+                    while (!instance.isStopping()) {
+                        instance.pause(Duration.ofMinutes(1));
+                    }
+                }
+
+                @Override
+                public boolean quiesce() {
+                    return !inRun;
                 }
             };
         }

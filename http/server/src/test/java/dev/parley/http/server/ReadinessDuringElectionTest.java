@@ -13,10 +13,13 @@ import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.ReplicaConfig;
 import dev.parley.store.replica.SingleNode;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.http.HttpFields;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** All nodes lose the log at once during an election, so a load balancer that dropped them would have none left. */
+@Tag("slow")
 class ReadinessDuringElectionTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -73,6 +76,19 @@ class ReadinessDuringElectionTest {
                     .setCancelRequest(WatchCancelRequest.newBuilder().setWatchId(1))
                     .build();
             assertTrue(watch.send(second).next(type).getCanceled());
+        }
+    }
+
+    @Test
+    void aBulkLoadWaitsForTheLog() {
+        try (SingleNode node = nodeWithGrace(Duration.ofHours(1));
+                TestServer server = serve(node.replica())) {
+            node.disconnect();
+            node.awaitNotReady(TIMEOUT);
+            var patient = CompletableFuture.supplyAsync(() -> server.post("/v1/bulk?timeout=30s", ""));
+            assertEquals(503, server.post("/v1/bulk?timeout=500ms", "").status());
+            node.reconnect();
+            assertEquals(200, patient.join().status());
         }
     }
 

@@ -12,9 +12,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients that make no progress lose their share of the heap to clients that do. */
+@Tag("slow")
 class StalledClientsTest {
     private static final int VALUE_BYTES = 900_000;
     private static final String VALUE = "x".repeat(VALUE_BYTES);

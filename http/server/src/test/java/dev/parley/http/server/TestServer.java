@@ -96,7 +96,7 @@ public final class TestServer implements AutoCloseable {
         this.alive = parts.alive;
         this.services = parts.services();
         try {
-            this.http = ParleyHttp.listen(config, services, parts.audit, parts.mark);
+            this.http = ParleyHttp.listen(config, services, parts.audit, parts.mark, parts.mayServeGrpc);
         } catch (RuntimeException failure) {
             closeServices();
             throw failure;
@@ -117,6 +117,7 @@ public final class TestServer implements AutoCloseable {
         AuditLog audit = AuditLog.NONE;
         EnforcementMark mark = EnforcementMark.inMemory();
         Environment environment = realTime();
+        CompletableFuture<?> mayServeGrpc = CompletableFuture.completedFuture(null);
 
         /** Starts a node, which the server will close. */
         Parts() {
@@ -252,6 +253,12 @@ public final class TestServer implements AutoCloseable {
     /** @param nanos a clock that may run faster than others, for what happens after a minute */
     static TestServer startWithHeap(long bytes, LongSupplier nanos) {
         return new TestServer(new Parts().withClock(nanos), VERSIONED.withHeapBytes(bytes));
+    }
+
+    static TestServer startDelayingGrpc(CompletableFuture<?> mayServeGrpc) {
+        var parts = new Parts();
+        parts.mayServeGrpc = mayServeGrpc;
+        return new TestServer(parts, LOCAL);
     }
 
     /** Listens on another port, too. */

@@ -69,6 +69,7 @@ final class SimulationTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "RIGHT")
+    @Tag("slow")
     void aReplicaThatIsWrongOnPurposeIsConvicted(CoreVariant variant) {
         AssertionError conviction = assertThrows(AssertionError.class, () -> {
             for (long seed = 1; seed <= SEEDS_TO_CONVICT_MAX; seed++) {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class BloomFilterTest {
@@ -30,6 +31,7 @@ final class BloomFilterTest {
     }
 
     @Test
+    @Tag("slow")
     void whatWasAddedIsNeverDenied() {
         for (int subjects : new int[] {1, 10, 1000, 50_000, 2_000_000}) {
             BloomFilter filter = filter(subjects);

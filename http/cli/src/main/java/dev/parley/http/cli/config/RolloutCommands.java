@@ -79,6 +79,7 @@ final class RolloutCommands {
         String id = rollout.path("id").asText();
         return switch (rollout.path("cause").asText()) {
             case "untried" -> Targets.of(rollout).pauseAdvice(id);
+            case "restart" -> List.of("the roll-out resumes by itself when an instance has started with the value");
             case "departures" ->
                 List.of(
                         "if the logs of these instances show no crash, run: parley config rollout continue " + id,

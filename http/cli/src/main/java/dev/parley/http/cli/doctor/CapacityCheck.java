@@ -14,25 +14,48 @@ final class CapacityCheck {
     /** The kernel's default hard limit, which is less than the connections that fit into the smallest heap. */
     private static final int FEW_DESCRIPTORS = 4_096;
 
+    /** A short burst of lists waits less than this in total. */
+    private static final long WAITED_MILLIS_MIN = 10_000;
+
     private CapacityCheck() {}
 
     /** @param get returns the response to a path, or the problem with which it was refused */
     static List<Diagnosis> of(String ownNode, Function<String, JsonNode> get) {
         List<Diagnosis> findings = new ArrayList<>();
-        for (JsonNode usage : get.apply("/v1/load").path("limits")) {
+        JsonNode ownLoad = get.apply("/v1/load");
+        checkTurns(ownNode, ownLoad.path("turns")).ifPresent(findings::add);
+        for (JsonNode usage : ownLoad.path("limits")) {
             check(isOfNode(usage) ? "node " + ownNode : "the cluster", usage).ifPresent(findings::add);
         }
         for (JsonNode member : get.apply("/v1/health").path("nodes")) {
             String node = member.path("id").asText();
             if (!node.equals(ownNode) && member.path("state").asText().equals("ready")) {
-                get.apply("/v1/members/" + node + "/load")
-                        .path("limits")
+                JsonNode load = get.apply("/v1/members/" + node + "/load");
+                checkTurns(node, load.path("turns")).ifPresent(findings::add);
+                load.path("limits")
                         .valueStream()
                         .filter(CapacityCheck::isOfNode)
                         .forEach(usage -> check("node " + node, usage).ifPresent(findings::add));
             }
         }
         return findings;
+    }
+
+    private static Optional<Diagnosis> checkTurns(String node, JsonNode turns) {
+        long waitedMillis = turns.path("waited_millis").asLong();
+        long refused = turns.path("refused").asLong();
+        if (waitedMillis < WAITED_MILLIS_MIN && refused == 0) {
+            return Optional.empty();
+        }
+        long percent = 100
+                * turns.path("heaviest_millis").asLong()
+                / Math.max(1, turns.path("worked_millis").asLong());
+        return Optional.of(Diagnosis.warning(
+                "long requests on node " + node + " waited " + waitedMillis / 1_000
+                        + "s for their turns within the last minute"
+                        + (refused == 0 ? "" : " (" + refused + " refused)") + "; the heaviest caller is "
+                        + turns.path("heaviest").asText() + ", with " + percent + "% of the work",
+                "have that caller read smaller ranges or watch for changes, or give the node more processors"));
     }
 
     private static boolean isOfNode(JsonNode usage) {

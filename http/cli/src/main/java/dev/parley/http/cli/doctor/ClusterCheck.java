@@ -24,6 +24,7 @@ public final class ClusterCheck {
         check.damagedTables(status);
         check.storedEnsemble(status);
         check.findings.addAll(memberCheck.findings());
+        FormatLevelCheck.of(status, members).ifPresent(check.findings::add);
         check.rights(access);
         return check.findings;
     }

@@ -15,14 +15,21 @@ final class ProcessCheck {
 
     /** @param ask returns the response to a GET request, or the problem with which it was refused */
     static List<Diagnosis> of(Function<String, JsonNode> ask) {
+        List<Diagnosis> findings = warnings(ask, "processes", ProcessCheck::diagnose, "parley process ls");
+        findings.addAll(warnings(ask, "jobs", ProcessCheck::diagnoseLibraryJob, "GET /v1/jobs"));
+        return findings;
+    }
+
+    private static List<Diagnosis> warnings(
+            Function<String, JsonNode> ask, String collection, Function<JsonNode, Diagnosis> diagnose, String listing) {
         List<Diagnosis> findings = new ArrayList<>();
-        String path = "/v1/processes?consistency=stale&limit=1000";
+        String path = "/v1/" + collection + "?consistency=stale&limit=1000";
         JsonNode page = ask.apply(path);
         while (true) {
             page.path("items")
                     .valueStream()
-                    .filter(process -> process.has("warning"))
-                    .map(ProcessCheck::diagnose)
+                    .filter(item -> item.has("warning"))
+                    .map(diagnose)
                     .forEach(findings::add);
             if (!page.path("more").asBoolean()) {
                 break;
@@ -34,7 +41,7 @@ final class ProcessCheck {
         if (count > NAMED_MAX) {
             findings.subList(NAMED_MAX, count).clear();
             findings.add(Diagnosis.warning(
-                    count + " processes need attention in total", "list them with: parley process ls"));
+                    count + " " + collection + " need attention in total", "list them with: " + listing));
         }
         return findings;
     }
@@ -55,5 +62,20 @@ final class ProcessCheck {
                     + name;
         }
         return Diagnosis.warning("process " + name + ": " + Fields.cell(process.path("warning")), remedy);
+    }
+
+    private static Diagnosis diagnoseLibraryJob(JsonNode job) {
+        String name = Fields.cell(job.path("name"));
+        String instance = Fields.cell(job.path("instance"));
+        String delete = "delete its record with: parley kv del once-per/" + name;
+        String retire = "\nif the job was retired, " + delete;
+        String remedy =
+                switch (job.path("health").asText()) {
+                    case "future" -> "correct the nodes' clocks, then " + delete;
+                    case "hanging" -> "restart the instance " + instance + ", or give the job a longer period";
+                    case "overdue" -> "start an instance of the service; the job last ran on " + instance + retire;
+                    default -> "read the service's log; the job last ran on " + instance + retire;
+                };
+        return Diagnosis.warning("job " + name + ": " + Fields.cell(job.path("warning")), remedy);
     }
 }

@@ -30,10 +30,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command line as the members of a team use it, with access control enforced. */
+@Tag("slow")
 final class TeamCommandsTest {
     private final TestServer server = TestServer.start();
 

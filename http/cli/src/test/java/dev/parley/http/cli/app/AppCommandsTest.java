@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -114,6 +115,7 @@ final class AppCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void aRequiredRolloutNamesItsUntriedTargetsAndNeedsNoEmergency() {
         admin("config protect --profile prod --staged --min-duration 1s --stage 1:1s");
         String untried = "no instance can try the change: shop/prod";

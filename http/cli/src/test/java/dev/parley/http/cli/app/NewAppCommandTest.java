@@ -20,12 +20,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The permissions that a command derives from a name cover nothing of anybody else. */
+@Tag("slow")
 final class NewAppCommandTest {
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
     private final TestServer server = TestServer.start();

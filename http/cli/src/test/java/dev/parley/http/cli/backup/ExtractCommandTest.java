@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ final class ExtractCommandTest {
     private final int port = TestPorts.free(1);
 
     @Test
+    @Tag("slow")
     void aDeletedPrefixComesBackFromABackupOrADataDirectory() throws IOException {
         Path data = directory.resolve("data");
         Path backup = directory.resolve("backup");

@@ -18,6 +18,22 @@ final class CapacityCheckTest {
     }
 
     @Test
+    void theHeaviestCallerIsNamedOnlyWhenRequestsHaveWaitedLong() {
+        ObjectNode load = JsonNodeFactory.instance.objectNode();
+        ObjectNode turns = load.putObject("turns")
+                .put("waited_millis", 9_000)
+                .put("worked_millis", 4_000)
+                .put("heaviest", "user ann")
+                .put("heaviest_millis", 3_000);
+        assertEquals(List.of(), CapacityCheck.of("n1", path -> load));
+        turns.put("waited_millis", 12_000);
+        assertEquals(
+                "long requests on node n1 waited 12s for their turns within the last minute;"
+                        + " the heaviest caller is user ann, with 75% of the work",
+                CapacityCheck.of("n1", path -> load).getFirst().what());
+    }
+
+    @Test
     void limitsOfTheClusterAreReportedOnceAndThoseOfNodesForEachNode() {
         ObjectNode response = JsonNodeFactory.instance.objectNode();
         List.of("n1", "n2").forEach(node -> response.withArrayProperty("nodes")

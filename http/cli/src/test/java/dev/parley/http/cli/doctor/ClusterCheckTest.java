@@ -30,6 +30,29 @@ final class ClusterCheckTest {
     }
 
     @Test
+    void aHeldFormatLevelIsShownByEveryNode() throws IOException {
+        String holding = STATUS.replace("'node'", "'format_level_max':16,'node'");
+        String levels = THREE.replace("'state'", "'format_level':%d,'state'");
+
+        assertEquals(
+                "the format level is held at 16 by n1, n2, n3",
+                troubles(READY, holding, levels.formatted(16, 16, 16), ENFORCED)
+                        .getFirst()
+                        .what());
+        assertEquals(
+                "the format level is held at 16 by n3",
+                troubles(READY, STATUS, levels.formatted(17, 17, 16), ENFORCED)
+                        .getFirst()
+                        .what());
+        assertEquals(
+                "cluster.format-level-max is 16 on n1, but the cluster already uses level 17",
+                troubles(READY, holding, levels.formatted(17, 17, 17), ENFORCED)
+                        .getFirst()
+                        .what());
+        assertEquals(List.of(), troubles(READY, STATUS, levels.formatted(17, 17, 17), ENFORCED));
+    }
+
+    @Test
     void whatKeepsANodeFromServingIsAnError() throws IOException {
         assertEquals(
                 List.of(Diagnosis.error(

@@ -25,6 +25,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -108,6 +109,7 @@ final class NodeFileTest {
     }
 
     @Test
+    @Tag("slow")
     void theDoctorFindsTheFilesOfTheNodeAndLooksAtAllItsPorts() throws IOException {
         String more = "etcd:\n  port: " + port() + "\nzookeeper:\n  connect: 127.0.0.1:" + free + "\n";
 

@@ -33,10 +33,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows a failing job, and a broken plug-in, from a real node to the events, the metrics and the commands. */
+@Tag("slow")
 final class JobCommandsTest {
     @TempDir
     static Path directory;
@@ -149,5 +151,15 @@ final class JobCommandsTest {
     void aBrokenPluginIsReported() {
         eventually("broken.jar: the file is not a readable JAR", () -> parley("doctor"));
         eventually("parley_plugins_failed 1", () -> get("/metrics"));
+    }
+
+    @Test
+    void anOverdueJobOfALibraryIsReportedUntilItIsRetired() {
+        parley("kv put once-per/report {'start':60,'instance':'web-1','state':'done','next':120}");
+        eventually("job report: no instance has started the run due at 1970-01-01T00:02:00Z", () -> parley("doctor"));
+        eventually("retired, delete its record with: parley kv del once-per/report", () -> parley("doctor"));
+
+        parley("kv del once-per/report");
+        assertFalse(parley("doctor").contains("job report"));
     }
 }

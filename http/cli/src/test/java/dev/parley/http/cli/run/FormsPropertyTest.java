@@ -25,10 +25,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
 /** For random layers, all forms say the same about each name, unless the {@link DeliveryCheck} of a plan names the entry. */
+@Tag("slow")
 final class FormsPropertyTest {
     private static final List<String> KEYS = List.of("db", "DB", "log", "max-size", "maxSize", "MAX_SIZE", "port", "a");
     private static final List<String> SEPARATORS = List.of("/", "/", "/", ".", "_");

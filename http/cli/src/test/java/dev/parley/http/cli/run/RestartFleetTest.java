@@ -22,11 +22,13 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Random fleets of {@link RunStateMachine} and {@link TurnPolicy} around a model of the semaphore, in steps of one second. */
+@Tag("slow")
 final class RestartFleetTest {
     private static final int SETTLE = 5;
     private static final int CHANGES_END = 120;

@@ -16,10 +16,12 @@ import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real programs under {@code --max-restarting 1}, with the token of {@code parley app new}, against a node in this JVM. */
+@Tag("slow")
 final class RestartLimitTest {
     /** Notes when it is up and down. With the value "fatal", neither it nor any later program can start. */
     private static final String SERVER = """

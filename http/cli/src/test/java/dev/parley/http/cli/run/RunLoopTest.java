@@ -54,6 +54,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Real programs under {@code run}, against a node in this JVM. Each test has an application of its own. */
 @ParameterizedClass
 @ValueSource(ints = {RunLoopTest.LEVEL_OF_1_0, EntryCodec.FORMAT_LEVEL})
+@Tag("slow")
 final class RunLoopTest {
     /** Notes each start in a file named after its client, and cannot start with a pool of 5000. */
     private static final String SERVER = """

@@ -60,6 +60,13 @@ public enum Setting {
             "10m",
             "How long a voter may be down before a running node replaces it, from 1s to 168h. Applies"
                     + " only if cluster.voters is set."),
+    CLUSTER_FORMAT_LEVEL_MAX(
+            "cluster.format-level-max",
+            SettingType.COUNT,
+            "",
+            "Holds the cluster at this format level, so that you can revert an upgrade. Set it to the level"
+                    + " of the former version, and remove it to make the upgrade final. It cannot lower a level"
+                    + " that is in use. By default, the level rises when the last node is upgraded."),
     DATA_DIRECTORY(
             "data.directory",
             SettingType.PATH,

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -37,6 +38,7 @@ public final class ProcessParts implements ProcessService, AutoCloseable {
     private final ProcessAgent agent;
     private final Placer placer;
     private final WorkerReaper reaper;
+    private final Function<List<LiveMember>, Set<String>> draining;
     private final Duration shutdownTimeout;
     private final OutputSweeper sweeper = new OutputSweeper();
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -47,12 +49,14 @@ public final class ProcessParts implements ProcessService, AutoCloseable {
             ProcessAgent agent,
             Placer placer,
             WorkerReaper reaper,
+            Function<List<LiveMember>, Set<String>> draining,
             Duration shutdownTimeout) {
         this.kinds = kinds;
         this.host = host;
         this.agent = agent;
         this.placer = placer;
         this.reaper = reaper;
+        this.draining = draining;
         this.shutdownTimeout = shutdownTimeout;
     }
 
@@ -87,14 +91,20 @@ public final class ProcessParts implements ProcessService, AutoCloseable {
                 ambient.epochMillis(),
                 KILL_PATIENCE,
                 agent::hangs));
-        var placer = new Placer(replica, members -> draining(members, node, board), ambient.nanos());
+        Function<List<LiveMember>, Set<String>> draining = members -> draining(members, node, board);
+        var placer = new Placer(replica, draining, ambient.nanos());
         var reaper = new WorkerReaper(node, replica, kinds.callbacks(), ambient.nanos());
         agent.start(host);
         placer.start();
         reaper.start();
-        var parts = new ProcessParts(kinds, host, agent, placer, reaper, config.shutdownTimeout());
+        var parts = new ProcessParts(kinds, host, agent, placer, reaper, draining, config.shutdownTimeout());
         parts.sweeper.start(replica, host);
         return parts;
+    }
+
+    @Override
+    public Set<String> draining(List<LiveMember> members) {
+        return draining.apply(members);
     }
 
     private static Set<String> draining(List<LiveMember> members, String self, StatusBoard board) {

@@ -52,10 +52,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** From a lender over HTTP beside the tables of the one that needs them, over a way that is not to be trusted. */
+@Tag("slow")
 final class SnapshotTransferTest {
     private static final UUID LOG = new UUID(7, 7);
     private static final TableConfig EAGER = TableConfig.DEFAULT.withFlushLogEntries(1);

@@ -1,6 +1,5 @@
 package dev.parley.http.api.access;
 
-import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Rights;
 import dev.parley.store.access.UserBinding;
 import dev.parley.store.command.Submission;
@@ -10,8 +9,10 @@ import dev.parley.store.data.Keyspace;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.DamagedTables;
 import dev.parley.store.storage.StateView;
+import dev.parley.store.turns.Turns;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Access.Mode;
+import dev.parley.store.view.InstanceUsers;
 import dev.parley.store.view.Locks;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -112,6 +113,10 @@ final class AgreedRights implements AutoCloseable {
      * @return the revision of the rights that count now; empty while there is no state
      */
     synchronized Optional<Long> refresh() {
+        return Turns.exempt(this::readNewest);
+    }
+
+    private Optional<Long> readNewest() {
         boolean follows = replica.status().ready(); // first, so that it holds for the state that is read
         Optional<StateView> newest = replica.view();
         if (newest.isEmpty()) {
@@ -142,7 +147,7 @@ final class AgreedRights implements AutoCloseable {
      * @return false if the node is cut off or too far behind, and keeps the rights that it knows
      */
     boolean catchUp() {
-        if (replica.status().ready()
+        if (replica.status().accepting()
                 && replica.readLinearizable(0, CATCH_UP_MAX) instanceof Replica.Reading.Ready ready) {
             ready.close();
             refresh();
@@ -310,11 +315,11 @@ final class AgreedRights implements AutoCloseable {
         return look((view, revision) -> Access.token(view, id, revision));
     }
 
-    /** The user who registered a process, while this placement of it may run. */
+    /** The user as whom an instance acts, while that instance may run. */
     Optional<String> userOf(ProcessToken token) {
         Fence placement = new Fence("process", token.process(), token.placement());
         return look((view, revision) -> Locks.isHeld(view, placement)
-                ? Access.ownerOf(view, AccessKind.PROCESS, token.process())
+                ? InstanceUsers.of(view, token.process(), token.placement())
                 : Optional.empty());
     }
 
@@ -324,7 +329,7 @@ final class AgreedRights implements AutoCloseable {
             return Optional.empty();
         }
         try (StateView view = newest.get()) {
-            return find.apply(view, view.position().revision());
+            return Turns.exempt(() -> find.apply(view, view.position().revision())); // renewals are authenticated, too
         }
     }
 

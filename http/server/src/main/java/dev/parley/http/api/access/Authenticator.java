@@ -194,7 +194,7 @@ final class Authenticator {
                         TOKEN + token.name()));
     }
 
-    /** A program acts as the user who registered its process. What it makes of its token ends soon after it. */
+    /** A program acts as the user of its instance. What it makes of its token ends soon after it. */
     private Optional<Proof> ofProcess(ProcessToken token) {
         long ends = epochMillis.getAsLong() + MADE_BY_PROCESS_FOR.toMillis();
         return rights.userOf(token)

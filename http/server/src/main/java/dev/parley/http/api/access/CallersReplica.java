@@ -9,6 +9,7 @@ import dev.parley.store.access.Verb;
 import dev.parley.store.command.AccessCommand;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Command.ClientCommand;
+import dev.parley.store.command.LeaseCommand;
 import dev.parley.store.command.LedgerCommand;
 import dev.parley.store.command.LockCommand;
 import dev.parley.store.command.Outcome;
@@ -19,9 +20,11 @@ import dev.parley.store.log.LogTail;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.DamagedTables;
 import dev.parley.store.storage.StateView;
+import dev.parley.store.turns.Turns;
 import dev.parley.store.view.CommandNeeds;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
@@ -71,7 +74,11 @@ public record CallersReplica(Replica replica, AccessControl access, Caller calle
             return;
         }
         Optional<Result> refusal =
-                submission.command() instanceof ClientCommand command ? refusal(command) : Optional.empty();
+                switch (submission.command()) {
+                    case LeaseCommand.KeepLeaseAlive renewal -> Turns.exempt(() -> refusal(renewal));
+                    case ClientCommand command -> refusal(command);
+                    default -> Optional.empty();
+                };
         Trail trail = caller.trail();
         Submission signed = caller.sign(submission);
         Submission located = changesRights ? signed.from(trail.origin()) : signed;
@@ -190,6 +197,11 @@ public record CallersReplica(Replica replica, AccessControl access, Caller calle
     @Override
     public Optional<LogTail> logTail() {
         return replica.logTail();
+    }
+
+    @Override
+    public Optional<UUID> log() {
+        return replica.log();
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.parley.http.api.access;
 
 import dev.parley.http.message.Problem;
 import dev.parley.store.merkle.Sha256;
+import dev.parley.store.turns.Turns;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -9,11 +10,10 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import java.util.random.RandomGenerator;
 import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 
-/** Hashes and checks passwords. A check takes about 50 ms of a core on purpose, so only two run at a time. Any thread. */
+/** Hashes and checks passwords. A check takes about 50 ms of a core on purpose, so it takes a turn. Any thread. */
 final class Passwords {
     private static final int COST = 10;
     private static final int SALT_BYTES = 16;
@@ -24,11 +24,9 @@ final class Passwords {
     /** To compare with it takes as long as with the hash of a user, so an answer does not tell who exists. It is never right. */
     private static final String NOBODYS = "$2y$10$xQcR48UfFDD8JmOmIq.xl.cy0HgQn6xIJhHpBM3h0cSP0pc8sG8sq";
 
-    private static final int CHECKS_AT_ONCE = 2;
     private static final int REMEMBERED_MAX = 10_000;
 
     private final RandomGenerator random;
-    private final Semaphore checks = new Semaphore(CHECKS_AT_ONCE);
 
     /** Passwords that were right, hashed once, by the bcrypt hash that they belong to. */
     private final Map<String, String> known = new ConcurrentHashMap<>();
@@ -55,12 +53,14 @@ final class Passwords {
         }
         byte[] salt = new byte[SALT_BYTES];
         random.nextBytes(salt);
+        Turns.take();
         return OpenBSDBCrypt.generate(password.toCharArray(), salt, COST);
     }
 
     /** A hash that is as expensive to guess as the stored one, but is the same on every node for the same context. */
     static String repeatableHash(String password, String context) {
         byte[] salt = Arrays.copyOf(Sha256.begin().digest(context.getBytes(StandardCharsets.UTF_8)), SALT_BYTES);
+        Turns.take();
         return OpenBSDBCrypt.generate(password.toCharArray(), salt, COST);
     }
 
@@ -83,14 +83,11 @@ final class Passwords {
     }
 
     private boolean check(String password, String hash) {
-        checks.acquireUninterruptibly();
-        try {
-            if (!OpenBSDBCrypt.checkPassword(hash, password.toCharArray())) {
-                return false;
-            }
-        } finally {
-            checks.release();
+        Turns.take();
+        if (!OpenBSDBCrypt.checkPassword(hash, password.toCharArray())) {
+            return false;
         }
+
         if (known.size() >= REMEMBERED_MAX) {
             known.clear();
         }

@@ -408,7 +408,8 @@ public final class Outcomes {
                 Problem.of(
                         ProblemType.NOT_READY,
                         "This feature is not available until all members have been upgraded. The field"
-                                + " format_level in /v1/members shows which members are older.");
+                                + " format_level in /v1/members shows which members are older, or are held by"
+                                + " cluster.format-level-max.");
             case NO_RIGHT ->
                 Problem.of(ProblemType.FORBIDDEN, "A permission was revoked while the request was waiting.");
             case ENFORCEMENT_BEGAN ->

@@ -30,7 +30,9 @@ public final class ProcessAnswers {
                 Problem.of(
                         ProblemType.NAME_TAKEN,
                         "Another process is registered as " + name
-                                + ". To change its specification, use parley process update or POST /v1/processes/"
+                                + ". Its specification differs from yours, perhaps after an update. To keep it, register the"
+                                + " specification that parley process get " + name + " shows."
+                                + " To replace it, use parley process update or POST /v1/processes/"
                                 + name + ":update.");
             case Outcome.ProcessUnknown(String name) -> noSuchProcess(name);
             case Outcome.ProcessImmovable(String name, String why) ->

@@ -7,6 +7,8 @@ import dev.parley.http.api.route.RouteRights;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
+import dev.parley.store.turns.Party;
+import dev.parley.store.turns.TurnUsage;
 import io.javalin.http.Context;
 import java.util.List;
 
@@ -40,6 +42,19 @@ public final class LoadResource implements Resource {
         });
         meters.lastHour().writeTo(json);
         meters.limits().writeTo(json);
+        meters.recentTurns().ifPresent(recent -> write(json, recent));
         return Answer.json(200, json.end());
+    }
+
+    private static void write(JsonWriter json, TurnUsage.Recent recent) {
+        Party heaviest = recent.heaviest();
+        json.name("turns").object().name("waited_millis").number(recent.waited().toMillis());
+        json.name("refused").number(recent.refused());
+        json.name("worked_millis").number(recent.worked().toMillis());
+        json.name("heaviest")
+                .text(heaviest.user().isEmpty() ? "address " + heaviest.address() : "user " + heaviest.user());
+        json.name("heaviest_millis")
+                .number(recent.workedByHeaviest().toMillis())
+                .end();
     }
 }

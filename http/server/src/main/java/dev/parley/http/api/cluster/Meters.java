@@ -8,6 +8,8 @@ import dev.parley.http.message.Request;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Reading;
 import dev.parley.store.storage.StateView;
+import dev.parley.store.turns.TurnUsage;
+import dev.parley.store.turns.Turns;
 import dev.parley.store.view.Rollout;
 import dev.parley.store.view.Rollouts;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -23,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -44,6 +47,8 @@ public final class Meters {
     private final ProcessMeters processes;
     private final LimitMeters limits;
     private final LastHour lastHour = new LastHour(new LastHour.Reading(0, 0, 0, 0, 0, 0));
+
+    private volatile Optional<TurnUsage> turnUsage = Optional.empty();
 
     /** Requests that are counted together. */
     private record Kind(String method, String route, int status) {}
@@ -127,6 +132,23 @@ public final class Meters {
 
     public LimitMeters limits() {
         return limits;
+    }
+
+    /** Adds the waits of long requests to the metrics. */
+    public void turns(Turns turns) {
+        turnUsage = Optional.of(turns.usage());
+        gauge("parley.turns.waiting", "Number of long requests that are waiting for a turn.", turns::waiting);
+        FunctionCounter.builder("parley.turns.wait", turns.usage(), TurnUsage::waitedSeconds)
+                .description("Seconds that long requests have spent waiting for a turn.")
+                .baseUnit("seconds")
+                .register(registry);
+        FunctionCounter.builder("parley.turns.refused", turns.usage(), TurnUsage::refusals)
+                .description("Number of long requests that were refused because too many were waiting.")
+                .register(registry);
+    }
+
+    Optional<TurnUsage.Recent> recentTurns() {
+        return turnUsage.flatMap(TurnUsage::recent);
     }
 
     /** Adds the number of keys to the metrics. */

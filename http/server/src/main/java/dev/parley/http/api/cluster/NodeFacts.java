@@ -100,6 +100,11 @@ public interface NodeFacts {
         return 0;
     }
 
+    /** The format level at which the operator holds this node with {@code cluster.format-level-max}, if any. */
+    default OptionalInt formatLevelMax() {
+        return OptionalInt.empty();
+    }
+
     /** The largest log entry that ZooKeeper accepts; empty until the node has found that out. */
     default OptionalInt entryBytesMax() {
         return OptionalInt.empty();

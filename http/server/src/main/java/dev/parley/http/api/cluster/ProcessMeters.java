@@ -21,6 +21,7 @@ final class ProcessMeters {
     private record Counts(Map<State, Integer> byState, int unhealthy, int failingJobs) {}
 
     private final Replica replica;
+    private final FailingJobCounter libraryJobs = new FailingJobCounter();
     private volatile Counts counts = new Counts(Map.of(), 0, 0);
 
     ProcessMeters(MeterRegistry registry, Replica replica) {
@@ -36,7 +37,8 @@ final class ProcessMeters {
                         "Number of processes that have failed, lack a suitable node, or have a replaced worker that may still be running.")
                 .register(registry);
         Gauge.builder("parley.jobs.failing", () -> counts.failingJobs())
-                .description("Number of cron jobs whose last run failed, and which are not stopped.")
+                .description(
+                        "Number of cron jobs and libraries' jobs whose last run failed or was missed, or which are overdue or suspended.")
                 .register(registry);
     }
 
@@ -52,10 +54,10 @@ final class ProcessMeters {
         });
     }
 
-    private static Counts count(MapView view) {
+    private Counts count(MapView view) {
         Map<State, Integer> byState = new EnumMap<>(State.class);
         int unhealthy = 0;
-        int failingJobs = 0;
+        int failingJobs = libraryJobs.count(view);
         List<Processes.Process> page = Processes.list(view, "", PAGE_SIZE);
         while (!page.isEmpty()) {
             for (Processes.Process process : page) {

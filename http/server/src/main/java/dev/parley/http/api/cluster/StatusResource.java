@@ -161,6 +161,7 @@ public final class StatusResource implements Resource {
         if (facts.voters().overridesPeers()) {
             json.name("peers_overridden").bool(true);
         }
+        facts.formatLevelMax().ifPresent(level -> json.name("format_level_max").number(level));
         json.name("uptime_seconds").number(facts.uptime().toSeconds());
         json.name("trim_held_by").array();
         status.trimHeldBy().forEach(json::text);

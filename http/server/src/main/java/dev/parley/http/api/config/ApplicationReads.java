@@ -1,6 +1,5 @@
 package dev.parley.http.api.config;
 
-import com.google.common.base.Suppliers;
 import com.google.common.collect.Interner;
 import com.google.common.collect.Interners;
 import dev.parley.coordination.secret.SealingFailure;
@@ -27,6 +26,7 @@ import dev.parley.store.access.Verb;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.Lazy;
 import dev.parley.store.rollout.PathTrail;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -169,7 +169,7 @@ public final class ApplicationReads {
             Caller caller = request.caller();
             return authorized(request, read, query, layers, evaluation -> {
                 InstanceRead.Delivery delivery = instance.deliver(read);
-                Supplier<MergeCache.Result> merge = Suppliers.memoize(
+                Supplier<MergeCache.Result> merge = new Lazy<>(
                         () -> authorizedMerge(caller, delivery.seen(), evaluation::reserveHeap, query, layers));
                 var sources =
                         new Sources(read.view().store(), read.view().stableConfigUnchangedSince(), delivery.rollouts());

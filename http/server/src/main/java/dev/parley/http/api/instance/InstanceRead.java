@@ -93,20 +93,26 @@ public final class InstanceRead {
      * @return whether the node has proven that its state is current
      */
     public boolean report(Duration timeout, Consumer<OpenRead> authorize) {
-        if (poll == null || !poll.mayHaveNews()) {
+        if (poll == null
+                || !(poll.mayHaveNews()
+                        || (poll.isFirst() && node.confirmations().mayPickAtStart()))) {
             return false;
         }
         InstanceReport report;
+        List<RolloutCommand.NoteStart> starts;
         // The read is linearizable, or a node that is cut off would swallow the reports that the others wait for.
         try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), timeout).open(request.replica())) {
             if (!knowsTargets(read)) {
                 return true;
             }
             authorize.accept(read);
+            starts = poll.starts(read.view(), instance);
             report = poll.withReason(maskedReason(poll, read))
                     .report(read.view(), instance, node.exposure(read, instance), layer -> request.caller()
                             .may(Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(layer)))));
         }
+        // If this fails, the instance starts with the stable values, and the roll-out keeps waiting.
+        starts.forEach(start -> request.replica().submit(Submission.of(start), REPORT_TIMEOUT));
         reportAge = report.age();
         if (!report.isEmpty()) {
             var command = new RolloutCommand.ReportInstance(report);

@@ -3,6 +3,7 @@ package dev.parley.http.api.instance;
 import com.google.common.base.Splitter;
 import dev.parley.http.fleet.InstancePoll;
 import dev.parley.http.fleet.ProgramScope;
+import dev.parley.http.fleet.RestartNames;
 import dev.parley.http.fleet.VersionTag;
 import dev.parley.http.message.Percent;
 import dev.parley.http.message.Problem;
@@ -24,6 +25,7 @@ public final class PollHeaders {
     private static final String USES = "Parley-Uses";
     private static final String ENDING = "Parley-Ending";
     private static final String PARENT = "Parley-Parent";
+    private static final String RESTART = "Parley-Restart";
     private static final String SNAPSHOT = "Parley-Snapshot";
     private static final int OVERRIDES_MAX = 256;
     private static final int TEXT_CHARS_MAX = 1_000;
@@ -32,17 +34,31 @@ public final class PollHeaders {
 
     /** Empty if the request has no verdict. A version that this node cannot parse counts as none, so the instance gets its values anew. */
     static Optional<InstancePoll> poll(Request request) {
-        return request.header(VERDICT)
-                .map(PollHeaders::verdict)
-                .map(verdict -> new InstancePoll(
-                        verdict,
-                        request.firstHeader("If-None-Match").flatMap(VersionTag::parse),
-                        request.header(RUNNING).flatMap(VersionTag::parse),
-                        verdict == InstancePoll.Verdict.REJECTED || verdict == InstancePoll.Verdict.TRYING
-                                ? text(request, REASON)
-                                : "",
-                        parent(request),
-                        verdict == InstancePoll.Verdict.LEAVING && endsOrderly(request)));
+        return request.header(VERDICT).map(PollHeaders::verdict).map(verdict -> poll(request, verdict));
+    }
+
+    private static InstancePoll poll(Request request, InstancePoll.Verdict verdict) {
+        boolean isTrying = verdict == InstancePoll.Verdict.TRYING;
+        RestartNames restart =
+                isTrying || verdict == InstancePoll.Verdict.HEALTHY ? restart(request) : RestartNames.NONE;
+        String reason = isTrying || verdict == InstancePoll.Verdict.REJECTED ? text(request, REASON) : "";
+        return new InstancePoll(
+                verdict,
+                request.firstHeader("If-None-Match").flatMap(VersionTag::parse),
+                request.header(RUNNING).flatMap(VersionTag::parse),
+                restart.isEmpty() ? reason : restart.reason(),
+                parent(request),
+                verdict == InstancePoll.Verdict.LEAVING && endsOrderly(request),
+                restart);
+    }
+
+    private static RestartNames restart(Request request) {
+        if (!request.hasHeader(RESTART)) {
+            return RestartNames.NONE;
+        }
+        String names = text(request, RESTART);
+        return new RestartNames(
+                Splitter.on(',').trimResults().omitEmptyStrings().splitToList(names), names.length() < TEXT_CHARS_MAX);
     }
 
     /** Any other word counts as an unknown ending, because a refusal would lose the last report of a process. */

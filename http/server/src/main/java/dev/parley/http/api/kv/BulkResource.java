@@ -17,6 +17,7 @@ import dev.parley.store.access.AccessKind;
 import dev.parley.store.command.Command;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.replica.Replica;
+import dev.parley.store.turns.Turns;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -64,11 +65,21 @@ public final class BulkResource implements Resource {
                     "The body must be application/x-ndjson; it was sent as " + request.mediaType() + ".");
         }
         request.requirePlainBody();
-        if (!request.replica().status().ready()) {
-            throw Outcomes.refusal(Replica.Refusal.NOT_READY);
-        }
+        awaitLog(request.replica(), timeout);
         request.heap().require(LineReader.BUFFER_BYTES);
         return Answer.of(200).stream(Answer.NDJSON, new Load(request, companions, timeout));
+    }
+
+    /** Waits for an election before the status line is sent, so that a node without a quorum still refuses the whole load. */
+    private static void awaitLog(Replica replica, Duration timeout) {
+        if (replica.status().ready()) {
+            return;
+        }
+        if (!replica.status().accepting()
+                || !(replica.readLinearizable(0, timeout) instanceof Replica.Reading.Ready ready)) {
+            throw Outcomes.refusal(Replica.Refusal.NOT_READY);
+        }
+        ready.close();
     }
 
     /** One load: this thread reads and submits, another one writes answers. */
@@ -128,6 +139,7 @@ public final class BulkResource implements Resource {
             LineReader lines =
                     new LineReader(request.bodyStream(), request.limits().requestBytes(), request.heap());
             while (!answers.isGivenUp() && lines.next()) {
+                Turns.step(lines.length());
                 submit(lines);
             }
         }

@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
 /**
- * What the bulk loads of a node have in flight together. The replica refuses what goes beyond its queue, of which one user may have half, so a
- * quarter of that half is left for the user's other requests. While there is no room for all, the load that began first goes on first, so that each ends as early as it can. Any thread.
+ * What the bulk loads of a node have in flight together. That is less than half of the replica's queue, so that there is room
+ * for other requests. While there is no room for all, the load that began first goes on first, so that each ends as early as it can. Any thread.
  */
 final class BulkRoom {
     private static final int LINES_MAX = 6_144;

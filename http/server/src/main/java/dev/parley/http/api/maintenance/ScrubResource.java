@@ -94,7 +94,7 @@ public final class ScrubResource implements Resource {
         if (!mine) {
             view.close();
         } else {
-            Thread.ofVirtual().name("parley-scrub").start(() -> run(view));
+            Thread.ofPlatform().daemon().name("parley-scrub").start(() -> run(view));
         }
         return Answer.json(202, json());
     }

@@ -37,6 +37,7 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Limits;
 import dev.parley.store.rollout.RolloutPlan;
+import dev.parley.store.turns.Turns;
 import io.javalin.http.Context;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,6 +79,7 @@ public final class ConfigPlanResource implements Resource {
         JsonObject body = JsonObject.read(request, request.body(JsonObject.BODY_BYTES_MAX), Function.identity());
         String kind = kindOf(body);
         try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), params.timeout()).open(request.replica())) {
+            Turns.take();
             var planning = new Planning(request, read);
             JsonWriter json = new JsonWriter(1 << 10, request.heap()).object();
             json.name("revision").number(read.revision());

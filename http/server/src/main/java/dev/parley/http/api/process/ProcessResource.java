@@ -48,6 +48,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
@@ -224,23 +225,21 @@ public final class ProcessResource implements Resource {
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(BODY_BYTES_MAX);
         String node = content.size() == 0 ? "" : JsonObject.read(request, content, body -> node(body, wish));
-        if (!node.isEmpty()) {
-            requireAbilities(request, name, node);
+        if (wish == Wish.MIGRATE) {
+            requireDestination(request, companions, name, node);
         }
         Command command = conditions.before(new ProcessCommand.SteerProcess(name, wish, node));
         return companions.write(request.replica(), command, request, content, timeout);
     }
 
-    /** The state machine checks only a target's labels, because it cannot parse the arguments that name a command or a host. */
-    private static void requireAbilities(ApiRequest request, String name, String node) {
+    /** The state machine checks only labels. It cannot parse the arguments that name a command or a host, and does not know who drains. */
+    private void requireDestination(ApiRequest request, WriteHeaders headers, String name, String node) {
         request.replica().view().ifPresent(view -> {
             try (view) {
-                Optional<String> lack = LiveMembers.find(view, node)
-                        .filter(member -> !member.abilities().isEmpty())
-                        .flatMap(member -> Processes.find(view, name)
-                                .flatMap(process ->
-                                        Requirements.of(process.specification()).unmetBy(member)));
-                if (lack.isPresent()) {
+                Set<String> draining = desk.draining(LiveMembers.all(view));
+                Optional<String> lack = Processes.find(view, name)
+                        .flatMap(process -> Requirements.whyImmovable(view, process, node, draining));
+                if (lack.isPresent() && !headers.isAnswered(request.caller(), view)) {
                     throw Problem.of(
                                     ProblemType.PROCESS_IMMOVABLE,
                                     "Process " + name + " cannot be moved: " + lack.get() + ".")

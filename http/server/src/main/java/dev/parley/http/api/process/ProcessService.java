@@ -2,6 +2,8 @@ package dev.parley.http.api.process;
 
 import dev.parley.coordination.process.Kinds;
 import dev.parley.coordination.process.ProcessHost;
+import dev.parley.store.view.LiveMembers;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -35,4 +37,9 @@ public interface ProcessService {
 
     /** What runs instances here; empty until the node has begun to. */
     Optional<ProcessHost> host();
+
+    /** Selects the members that take no new processes. */
+    default Set<String> draining(List<LiveMembers.LiveMember> members) {
+        return Set.of();
+    }
 }

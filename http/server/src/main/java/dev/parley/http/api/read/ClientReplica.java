@@ -55,13 +55,14 @@ public record ClientReplica(Replica replica, ConfigClient client, ClientMap.Read
 
     @Override
     public void read(boolean stale, long revisionMin, Duration timeout, Consumer<Reading> answered) {
+        // A record pattern in this lambda crashes javac 21.
         replica.read(
                 stale,
                 revisionMin,
                 timeout,
                 reading -> answered.accept(
-                        reading instanceof Reading.Ready(StateView view, long ageMillis)
-                                ? new Reading.Ready(seen(view), ageMillis)
+                        reading instanceof Reading.Ready ready
+                                ? new Reading.Ready(seen(ready.view()), ready.ageMillis())
                                 : reading));
     }
 
@@ -76,6 +77,11 @@ public record ClientReplica(Replica replica, ConfigClient client, ClientMap.Read
     @Override
     public Optional<StateView> view() {
         return replica.view().map(this::seen);
+    }
+
+    @Override
+    public Optional<UUID> log() {
+        return replica.log();
     }
 
     @Override

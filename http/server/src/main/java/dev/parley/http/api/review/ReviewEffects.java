@@ -1,6 +1,5 @@
 package dev.parley.http.api.review;
 
-import com.google.common.base.Suppliers;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dev.parley.http.api.config.EffectDigest;
@@ -13,6 +12,7 @@ import dev.parley.http.message.Problem;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ReviewedChange;
 import dev.parley.store.config.ReviewCheck;
+import dev.parley.store.data.Lazy;
 import dev.parley.store.rollout.Target;
 import dev.parley.store.view.ApplicationSchemas;
 import java.time.Duration;
@@ -139,7 +139,7 @@ public final class ReviewEffects {
      */
     public Function<ReviewCheck, Optional<Outcome.ReviewOutdated>> outdatedIn(ApiRequest request, OpenRead read) {
         long end = nanos.getAsLong() + COMPUTING_PER_READ_MAX.toNanos();
-        Supplier<LiveInstances> readers = Suppliers.memoize(() -> directory.recentReaders(read.view()));
+        Supplier<LiveInstances> readers = new Lazy<>(() -> directory.recentReaders(read.view()));
         return check -> {
             if (!check.review().awaitsDecision(read.view())) {
                 return Optional.empty();

@@ -316,6 +316,8 @@ public final class ConfigRolloutResource implements Resource {
                 json.name("status").text(RolloutJson.status(reader.said()));
                 if (!reader.reason().isEmpty()) {
                     json.name("reason").text(reader.reason());
+                } else if (rollout.isUnderWay() && reader.needsRestart()) {
+                    json.name("reason").text("needs a restart");
                 }
                 json.name("since").number(reader.since()).end();
                 count[0]++;

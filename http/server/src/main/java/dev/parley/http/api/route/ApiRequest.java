@@ -43,6 +43,11 @@ public final class ApiRequest extends Request {
         return identity().caller();
     }
 
+    /** The caller's name; empty for an anonymous caller, and before the authentication. */
+    public String user() {
+        return identity == null ? "" : identity.caller().user();
+    }
+
     /** What the audit log will record of this request. */
     public Trail trail() {
         return caller().trail();

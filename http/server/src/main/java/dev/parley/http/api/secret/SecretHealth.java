@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 
 /** Determines whether this node can open all stored secrets. Thread-safe. */
@@ -36,6 +37,7 @@ public final class SecretHealth {
         }
     }
 
+    private final ReentrantLock lock = new ReentrantLock();
     private final Replica replica;
     private final SealingKeys keys;
     private final LongSupplier nanos;
@@ -50,7 +52,16 @@ public final class SecretHealth {
         this.nextScanNanos = nanos.getAsLong();
     }
 
-    public synchronized Summary summary() {
+    public Summary summary() {
+        lock.lock();
+        try {
+            return currentSummary();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private Summary currentSummary() {
         replica.view().ifPresent(view -> {
             try (view) {
                 long start = nanos.getAsLong();

@@ -12,7 +12,6 @@ import dev.parley.store.storage.StateView;
 import dev.parley.store.watch.WatchCursor;
 import dev.parley.store.watch.WatchCursor.Step;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -95,9 +94,9 @@ final class KeyFeed implements WatchFeed {
     }
 
     @Override
-    public void write(JsonWriter json, StateView view, OutputStream out) throws IOException {
+    public void write(JsonWriter json, StateView view, EventOutput output) throws IOException {
         MapView visible = redactor.isPresent() ? redactor.get().redact(view, view) : view;
-        events.write(json, visible, found.orElseThrow(), out);
+        events.write(json, visible, found.orElseThrow(), alike ? events : this, output);
         found = Optional.empty(); // a watcher that waits keeps nothing
     }
 }

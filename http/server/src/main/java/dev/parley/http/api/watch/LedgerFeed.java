@@ -10,12 +10,14 @@ import dev.parley.store.storage.StateView;
 import dev.parley.store.view.Ledgers;
 import dev.parley.store.view.Ledgers.Kept;
 import dev.parley.store.watch.WatchCursor.Step;
-import java.io.OutputStream;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
 /** The entries of a ledger, or of one key in it, one a message; ids and places are sequences. */
 public final class LedgerFeed implements WatchFeed {
+    private record EventId(String ledger, long sequence, boolean base64) {}
+
     private final String ledger;
     private final Optional<Key> key;
     private final boolean base64;
@@ -93,13 +95,35 @@ public final class LedgerFeed implements WatchFeed {
     }
 
     @Override
-    public void write(JsonWriter json, StateView view, OutputStream out) {
-        Kept kept = found.orElseThrow();
+    public long newestId(StateView view) {
+        return Ledgers.count(view, ledger, view.position().revision());
+    }
+
+    @Override
+    public void write(JsonWriter json, StateView view, EventOutput output) throws IOException {
+        long sequence = next - 1;
+        json.name("revision")
+                .number(found.orElseThrow().revision())
+                .name("events")
+                .array();
+        Optional<byte[]> small = found.map(this::render).filter(event -> event.length <= EventOutput.PIECE_BYTES);
         found = Optional.empty(); // a watcher that waits keeps nothing
-        json.name("revision").number(kept.revision()).name("events").array();
-        json.object().name("type").text("append");
+        if (small.isPresent()) {
+            json.rendered(small.get());
+        } else {
+            long newest = view.position().revision();
+            output.writeLarge(
+                    json,
+                    new EventId(ledger, sequence, base64),
+                    () -> render(Ledgers.entry(view, ledger, sequence, newest).orElseThrow()));
+        }
+        json.endArray();
+    }
+
+    private byte[] render(Kept kept) {
+        JsonWriter json = new JsonWriter(512).object().name("type").text("append");
         LedgerJson.fields(json, kept, base64);
-        json.end().endArray();
+        return json.end().toBytes();
     }
 
     @Override

@@ -3,8 +3,10 @@ package dev.parley.http.api.watch;
 import dev.parley.http.api.answer.Compaction;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
+import dev.parley.http.message.StreamMemory;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.watch.WatchCursor.Step;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -20,6 +22,7 @@ final class SocketWatch implements Runnable {
     private final Consumer<WatchSocket.Message> sender;
     private final BiConsumer<WatchId, Optional<Problem>> gone;
     private long sentNanos;
+    private Optional<Problem> problem = Optional.empty();
 
     /**
      * @param watcher closed by this; ends when {@code over} is set
@@ -49,11 +52,10 @@ final class SocketWatch implements Runnable {
 
     @Override
     public void run() {
-        Optional<Problem> problem = Optional.empty();
         try (watcher) {
             note("created");
             while (!watcher.isStopping() && problem.isEmpty()) {
-                problem = sendWhatIsThere();
+                parts.inTurns().execute(() -> problem = sendWhatIsThere());
                 Duration silence = Duration.ofNanos(parts.ambient().nanos().getAsLong() - sentNanos);
                 Duration left = parts.silenceMax().minus(silence);
                 if (problem.isPresent()) {
@@ -75,6 +77,7 @@ final class SocketWatch implements Runnable {
         JsonWriter json = begin();
         json.name(what).bool(true);
         watcher.feed().writePlace(json);
+        parts.replica().log().ifPresent(log -> json.name("log").text(log.toString()));
         json.end();
         send(json::writeTo);
     }
@@ -110,7 +113,7 @@ final class SocketWatch implements Runnable {
                     case Step.Changed changed ->
                         send(out -> {
                             JsonWriter json = begin();
-                            watcher.feed().write(json, view, out);
+                            watcher.feed().write(json, view, output(out));
                             json.end().writeTo(out);
                         });
                 }
@@ -118,6 +121,13 @@ final class SocketWatch implements Runnable {
             watcher.delivered();
         }
         return Optional.empty();
+    }
+
+    /** A cancelled watch still finishes its message, because half a message would end the whole connection. */
+    private EventOutput output(OutputStream out) {
+        WatcherRegistry watches = parts.desk().watches();
+        return watches.output(
+                out, new StreamMemory(parts.heap(), parts.ambient().nanos(), watches::isStopping));
     }
 
     private void bookmarkWhenDue() {

@@ -7,10 +7,11 @@ import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.Version;
+import dev.parley.store.turns.Turns;
 import dev.parley.store.watch.Watch;
 import dev.parley.store.watch.WatchCursor.Step;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.util.Optional;
 
 /**
  * How the events of a revision are written.
@@ -19,25 +20,68 @@ import java.io.OutputStream;
  * @param withPrevious with what the key was before
  */
 record WatchEvents(Keyspace keyspace, boolean withValue, boolean withPrevious, boolean base64) {
-    /** What is kept in memory of one revision before it is passed on. */
-    private static final int UNWRITTEN_BYTES_MAX = 1 << 20;
+    /** An event with more bytes in its values is shared between watchers. */
+    private static final int SMALL_VALUES_BYTES = 16 << 10;
 
-    /** {@code "revision":R,"events":[…]}, into an object that has begun. */
-    void write(JsonWriter json, MapView view, Step.Changed changed, OutputStream out) throws IOException {
-        json.name("revision").number(changed.revision());
+    private record EventId(Object audience, Key key, long revision) {}
+
+    private record KeyEvent(Key key, Version version, Optional<Version.Live> previous) {
+        int valueBytes() {
+            return (version instanceof Version.Live live ? live.value().size() : 0)
+                    + previous.map(live -> live.value().size()).orElse(0);
+        }
+    }
+
+    /**
+     * {@code "revision":R,"events":[…]}, into an object that has begun.
+     *
+     * @param audience equal for watchers that get the same JSON for the same change
+     */
+    void write(JsonWriter json, MapView view, Step.Changed changed, Object audience, EventOutput output)
+            throws IOException {
+        long revision = changed.revision();
+        json.name("revision").number(revision);
         json.name("events").array();
         for (Key key : changed.keys()) {
-            write(json, view, key, changed.revision());
-            if (json.size() >= UNWRITTEN_BYTES_MAX) {
-                json.drainTo(out);
+            if (json.size() >= EventOutput.PIECE_BYTES) {
+                json.drainTo(output.out());
+            }
+            if (!writeIfSmall(json, read(view, key, revision))) {
+                output.writeLarge(json, new EventId(audience, key, revision), () -> render(read(view, key, revision)));
             }
         }
         json.endArray();
     }
 
-    private void write(JsonWriter json, MapView view, Key key, long revision) {
+    /** Waits for a turn before it reads, so that waiting watchers hold no values. */
+    private KeyEvent read(MapView view, Key key, long revision) {
+        Turns.step(0);
+        KeyEvent event = Turns.exempt(() -> new KeyEvent(
+                key,
+                Watch.versionOf(view, keyspace, key, revision),
+                withPrevious ? Watch.previous(view, keyspace, key, revision) : Optional.empty()));
+        Turns.step(event.valueBytes());
+        return event;
+    }
+
+    private boolean writeIfSmall(JsonWriter json, KeyEvent event) {
+        boolean isSmall = !withValue || event.valueBytes() <= SMALL_VALUES_BYTES;
+        if (isSmall) {
+            write(json, event);
+        }
+        return isSmall;
+    }
+
+    private byte[] render(KeyEvent event) {
+        JsonWriter json = new JsonWriter(event.valueBytes() + 512);
+        write(json, event);
+        return json.toBytes();
+    }
+
+    private void write(JsonWriter json, KeyEvent event) {
+        Key key = event.key();
         json.object().name("type");
-        switch (Watch.versionOf(view, keyspace, key, revision)) {
+        switch (event.version()) {
             case Version.Live live -> {
                 json.text("put");
                 fields(json, key, live);
@@ -51,12 +95,10 @@ record WatchEvents(Keyspace keyspace, boolean withValue, boolean withPrevious, b
                 }
             }
         }
-        if (withPrevious) {
-            Watch.previous(view, keyspace, key, revision).ifPresent(previous -> {
-                json.name("prev");
-                item(json, key, previous);
-            });
-        }
+        event.previous().ifPresent(previous -> {
+            json.name("prev");
+            item(json, key, previous);
+        });
         json.end();
     }
 

@@ -6,7 +6,6 @@ import dev.parley.store.data.Keyspace;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.watch.WatchCursor.Step;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.util.Optional;
 
 /**
@@ -32,8 +31,13 @@ public interface WatchFeed {
     /** Where one begins who wants nothing again and misses nothing; what is before it has the ids of messages. */
     long next();
 
+    /** The highest id that a message can have in this state. */
+    default long newestId(StateView view) {
+        return view.position().revision();
+    }
+
     /** Writes what the last step found, {@code "revision":R,"events":[…]}, into an object that has begun. Once. */
-    void write(JsonWriter json, StateView view, OutputStream out) throws IOException;
+    void write(JsonWriter json, StateView view, EventOutput output) throws IOException;
 
     /**
      * Equal for feeds that write the same from the same place on; empty when it is not worth asking who else does. A text, because it

@@ -56,7 +56,7 @@ record WatchPoll(WatchStream.Parts parts, WatchedRange range, WatchFeed feed) {
                 case Step.Changed changed -> {
                     handedOver = true;
                     yield Optional.of(Answer.of(200).revision(view.position().revision()).stream(
-                            Answer.JSON, new Body(view, feed)));
+                            Answer.JSON, new Body(parts, view, feed)));
                 }
                 case Step.Gone(long compacted) -> throw Compaction.problem("from", compacted);
                 case Step.AtEnd end -> Optional.empty();
@@ -78,12 +78,12 @@ record WatchPoll(WatchStream.Parts parts, WatchedRange range, WatchFeed feed) {
     }
 
     /** Holds the state until it is written or given up. */
-    private record Body(StateView view, WatchFeed feed) implements Answer.Stream {
+    private record Body(WatchStream.Parts parts, StateView view, WatchFeed feed) implements Answer.Stream {
         @Override
         public void writeTo(OutputStream out) throws IOException {
             JsonWriter json = new JsonWriter(1 << 10);
             json.object();
-            feed.write(json, view, out);
+            feed.write(json, view, parts.output(out));
             json.name("next").number(feed.next()).end();
             json.writeTo(out);
         }

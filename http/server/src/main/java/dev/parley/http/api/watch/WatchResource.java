@@ -24,6 +24,7 @@ import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.proof.RevisionGap;
+import dev.parley.store.turns.Turns;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.watch.Watch;
 import dev.parley.store.watch.Watch.Filter;
@@ -86,7 +87,12 @@ public final class WatchResource implements Resource {
         return Answer.socket(
                 request,
                 new WatchSocket(new WatchSocket.Parts(
-                        desk.on(request.replica()), request.caller(), request.heap(), request.id(), node)));
+                        desk.on(request.replica()),
+                        request.caller(),
+                        request.heap(),
+                        request.id(),
+                        node,
+                        Turns.continuation())));
     }
 
     /** Where a watch begins, and who said so. */
@@ -121,13 +127,18 @@ public final class WatchResource implements Resource {
         }
         WatchService seen = desk.on(config ? clients.seenBy(request, params, request.replica()) : request.replica());
         try (OpenRead read = ReadLevel.of(params).beginning(from.isPresent()).open(seen.replica())) {
+            Optional<Long> historyStart = from.flatMap(first -> historyStartAfter(read, first.revision()));
+            if (historyStart.isPresent()) {
+                Problem gone = Compaction.problem(from.orElseThrow().field(), historyStart.get());
+                return seen.refuse(request, read, gone, historyStart.get());
+            }
             // A watch that only sees values as they become current reveals no history, so it can share its messages.
             boolean needsRedaction = config
                     && (from.isPresent() || events.withPrevious())
                     && !request.caller().mayThroughout(Need.of(Verb.READ, AccessKind.SECRET, range.range()));
             var readable = ReadableFilter.of(request.caller(), params, range.range());
             WatchFeed feed = new KeyFeed(
-                            new WatchCursor(watch, start(read, from)),
+                            new WatchCursor(watch, from.map(From::revision).orElse(read.revision() + 1)),
                             events,
                             seen.replica() == request.replica(),
                             needsRedaction ? Optional.of(new HistoryRedactor(request.caller())) : Optional.empty())
@@ -135,25 +146,18 @@ public final class WatchResource implements Resource {
             Optional<WatchSnapshot> snapshot = initial && from.isEmpty()
                     ? Optional.of(new WatchSnapshot(range.range(), events, read.revision()))
                     : Optional.empty();
-            Supplier<Answer> answer = () -> readable.mark(seen.answer(request, read, range, feed, wait, snapshot));
+            Supplier<Answer> answer =
+                    () -> readable.mark(seen.answer(request, params, read, range, feed, wait, snapshot));
             return config ? waiting.during(request, params, range.range(), answer) : answer.get();
         }
     }
 
-    private static long start(OpenRead read, Optional<From> from) {
-        if (from.isEmpty()) {
-            return read.revision() + 1;
-        }
+    /** Where the history begins, if a watch cannot start at {@code from}. */
+    private static Optional<Long> historyStartAfter(OpenRead read, long from) {
         long compacted = ClusterState.compactionRevision(read.view());
-        if (from.get().revision() < compacted) {
-            throw read.mark(Compaction.problem(from.get().field(), compacted));
-        }
-        Optional<RevisionGap> gap =
-                RevisionGap.invalidating(read.view(), from.get().revision() - 1);
-        if (gap.isPresent()) {
-            throw read.mark(Compaction.problem(from.get().field(), gap.get().next()));
-        }
-        return from.get().revision();
+        return from < compacted
+                ? Optional.of(compacted)
+                : RevisionGap.invalidating(read.view(), from - 1).map(RevisionGap::next);
     }
 
     private static Optional<From> from(Request request, Params params) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
@@ -39,7 +40,8 @@ final class WatchSocket implements WebSocketHandler {
     private static final int IDLE_WATCH_BYTES = 4_000;
 
     /** @param requestId of the handshake */
-    record Parts(WatchService desk, Caller caller, HeapShare.Part heap, String requestId, String node) {
+    record Parts(
+            WatchService desk, Caller caller, HeapShare.Part heap, String requestId, String node, Executor inTurns) {
         Replica replica() {
             return desk.replica();
         }

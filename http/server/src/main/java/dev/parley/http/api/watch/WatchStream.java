@@ -4,7 +4,9 @@ import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.poll.EventWriter;
 import dev.parley.http.api.poll.WatchedRange;
 import dev.parley.http.message.Answer;
+import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.JsonWriter;
+import dev.parley.http.message.StreamMemory;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.StateView;
@@ -14,6 +16,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -40,7 +44,13 @@ final class WatchStream implements Answer.Stream {
             LongSupplier nanos,
             long openedAtMillis,
             Duration silenceMax,
-            BooleanSupplier clientGone) {}
+            BooleanSupplier clientGone,
+            HeapShare.Part heap) {
+        EventOutput output(OutputStream out) {
+            return watches.output(
+                    out, new StreamMemory(heap, nanos, () -> watches.isStopping() || clientGone.getAsBoolean()));
+        }
+    }
 
     private final Parts parts;
     private final WatchedRange range;
@@ -49,12 +59,14 @@ final class WatchStream implements Answer.Stream {
     private final Optional<WatchSnapshot> snapshot;
     private final JsonWriter json = new JsonWriter(IDLE_BYTES_MAX);
     private final Watcher watcher;
+    private final ResumeCheck check;
     private final AtomicBoolean mustCheckClient = new AtomicBoolean();
     private boolean begun;
     private long writtenNanos;
 
     /** @param snapshot comes first; the feed begins behind it */
-    WatchStream(Parts parts, WatchedRange range, WatchFeed feed, Optional<WatchSnapshot> snapshot) {
+    WatchStream(Parts parts, WatchedRange range, WatchFeed feed, Optional<WatchSnapshot> snapshot, ResumeCheck check) {
+        this.check = check;
         this.parts = parts;
         this.range = range;
         this.feed = feed;
@@ -81,6 +93,11 @@ final class WatchStream implements Answer.Stream {
             if (hasHungUp()) {
                 return false;
             }
+            OptionalLong historyStart = check.refute();
+            if (historyStart.isPresent()) {
+                lagged(historyStart.getAsLong(), out);
+                return false;
+            }
             watcher.skipUnchanged();
         } else if (!begin(out)) {
             return false;
@@ -95,7 +112,8 @@ final class WatchStream implements Answer.Stream {
             Duration silence = Duration.ofNanos(parts.nanos().getAsLong() - writtenNanos);
             Duration left = parts.silenceMax().minus(silence);
             if (left.isPositive()) {
-                watcher.rest(parts.replica(), left, again);
+                boolean checksFirst = check.isPending() && left.compareTo(ResumeCheck.INTERVAL) > 0;
+                watcher.rest(parts.replica(), checksFirst ? ResumeCheck.INTERVAL : left, again);
                 if (mustCheckClient.get()) {
                     watcher.wake(); // the hint came too early to end the rest
                 }
@@ -128,7 +146,7 @@ final class WatchStream implements Answer.Stream {
         if (snapshot.isPresent() && !writeSnapshot(snapshot.get(), out)) {
             return false;
         }
-        bookmark();
+        bookmark(parts.replica().log());
         flush(out);
         return true;
     }
@@ -191,13 +209,20 @@ final class WatchStream implements Answer.Stream {
                     return step;
                 }
                 json.ascii("id: " + (feed.next() - 1) + "\ndata: ").object();
-                feed.write(json, view, out);
+                feed.write(json, view, parts.output(out));
                 json.end().ascii("\n\n");
-                if (json.size() >= CHUNK_BYTES) {
+                if (isChunkFull()) {
                     return new Step.Passed();
                 }
             }
         }
+    }
+
+    /** While memory is short, a stream buffers little more than one revision. */
+    private boolean isChunkFull() {
+        return !json.isWhole()
+                || json.size() >= EventOutput.PIECE_BYTES
+                || (json.size() > HeapShare.UNCOUNTED_BYTES && !parts.heap().hasRoom(CHUNK_BYTES));
     }
 
     private void bookmarkWhenDue(OutputStream out) throws IOException {
@@ -208,15 +233,25 @@ final class WatchStream implements Answer.Stream {
     }
 
     private void bookmark() {
+        bookmark(Optional.empty());
+    }
+
+    /** @param log repeats a header of the response, which an {@code EventSource} cannot read */
+    private void bookmark(Optional<UUID> log) {
         json.ascii("event: bookmark\nid: " + (feed.next() - 1) + "\ndata: ").object();
         feed.writePlace(json);
+        log.ifPresent(id -> json.name("log").text(id.toString()));
         json.end().ascii("\n\n");
     }
 
     private void lagged(long compacted, OutputStream out) throws IOException {
+        writeLagged(json, compacted);
+        flush(out);
+    }
+
+    static void writeLagged(JsonWriter json, long compacted) {
         json.ascii("event: lagged\ndata: ").object();
         json.name("compacted_revision").number(compacted).end().ascii("\n\n");
-        flush(out);
     }
 
     private void flush(OutputStream out) throws IOException {

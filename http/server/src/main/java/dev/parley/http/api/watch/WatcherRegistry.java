@@ -3,6 +3,9 @@ package dev.parley.http.api.watch;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.UserLimit;
 import dev.parley.http.api.poll.WatchedRange;
+import dev.parley.http.message.SharedMessages;
+import dev.parley.http.message.StreamMemory;
+import java.io.OutputStream;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +39,7 @@ public final class WatcherRegistry {
     private final Set<Runnable> ends = ConcurrentHashMap.newKeySet();
     private final AtomicLong ids = new AtomicLong();
     private final RecentMessages recent = new RecentMessages();
+    private final SharedMessages<byte[]> largeEvents = new SharedMessages<>();
     private final BooleanSupplier stopping;
 
     public WatcherRegistry(BooleanSupplier stopping) {
@@ -44,6 +48,10 @@ public final class WatcherRegistry {
 
     RecentMessages recent() {
         return recent;
+    }
+
+    EventOutput output(OutputStream out, StreamMemory memory) {
+        return new EventOutput(out, memory, largeEvents);
     }
 
     public boolean isStopping() {

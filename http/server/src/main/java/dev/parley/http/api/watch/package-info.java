@@ -6,6 +6,10 @@
  * through the same hub. {@code WatchStream} reads revisions only as fast as the client receives them, so no events are
  * queued. The hub keeps its waits in an interval tree, so a write touches only those that match. In etcd's API,
  * {@code OpenWatches} reads a revision once for the watches of a stream that have the same range and position.
+ *
+ * <p><b>A watch that resumes</b> skips the revisions that did not change its range, which {@code RangeChanges} finds in the tables.
+ * {@code ResumeCheck} detects a position from a former cluster. In both APIs, watches share a large event through
+ * {@code SharedMessages}, and wait for memory in {@code StreamMemory}.
  */
 @NullMarked
 package dev.parley.http.api.watch;

@@ -23,9 +23,11 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 final class AuditTrailTest {
     private static final String PASSWORD = "planted-password";
     private static final String WRONG_PASSWORD = "planted-wrong-password";

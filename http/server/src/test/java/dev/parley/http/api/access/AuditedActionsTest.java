@@ -24,10 +24,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The sentences that real requests leave in the audit log. */
+@Tag("slow")
 final class AuditedActionsTest {
     private static final String CHANGES = """
             "changes":[{"path":"orders/prod/host","value":"planted"},{"path":"orders/prod/pool","value":2}]""";

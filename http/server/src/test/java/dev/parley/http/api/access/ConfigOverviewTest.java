@@ -9,6 +9,7 @@ import dev.parley.http.api.overview.PipelineWrites;
 import dev.parley.http.server.HttpReply;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The requests behind the console's pages for services, as a developer who may read only a part of the configuration. */
@@ -74,6 +75,7 @@ class ConfigOverviewTest {
     }
 
     @Test
+    @Tag("slow")
     void aSearchStopsAtItsBudgetAndBeginsWithTheServiceThatItNames() {
         for (int i = 0; i < 70; i++) {
             enforced.done("PUT /v1/config/big/prod/text" + i + " \"" + "x".repeat(500_000) + "\"");

@@ -16,9 +16,11 @@ import dev.parley.store.storage.StateView;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The URL of a hook and the client secret of an issuer are passwords. */
+@Tag("slow")
 final class CredentialSealingTest {
     private static final String URL = "http://127.0.0.1:9/services/key-4711?token=4711";
     private static final String HOOK = "{\"event\":\"digest_differs\",\"url\":\"" + URL + "\"}";

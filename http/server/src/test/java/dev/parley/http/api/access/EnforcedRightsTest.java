@@ -34,6 +34,7 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -312,6 +313,7 @@ final class EnforcedRightsTest {
     }
 
     @Test
+    @Tag("extended") // macOS has no address 127.0.0.2.
     void aHundredWrongPasswordsGive429AndOthersNoticeNothing() throws Exception {
         server.put("/v1/access/users/eve", "{\"roles\":[\"app\"],\"password\":\"right\"}", root);
         HttpClient guesser = HttpClient.newBuilder()

@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The permissions {@code incident} and {@code schema} over HTTP. Requests are written with single quotes in place of double quotes. */
+@Tag("slow")
 final class IncidentPermissionTest {
     private static final String RELEASE = "POST /v1/config-releases";
     private static final String OLD_POOL = "{'path':'orders/prod/pool','value':1}";

@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node removes secrets from the reasons of all three kinds of report. */
+@Tag("slow")
 final class MaskedReasonsTest {
     private static final String ORDERS = "/v1/config-apps/orders?profiles=prod&client=web-1";
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The old values in the history of the configuration. Requests are written with single quotes in place of double quotes. */
@@ -97,6 +98,7 @@ final class OldValuesTest {
     }
 
     @Test
+    @Tag("slow")
     void aLargeDeletionOmitsTheOldValuesThatDoNotFit() {
         List<String> paths =
                 Stream.iterate(0, i -> i + 1).limit(12).map(i -> "big/" + i).toList();

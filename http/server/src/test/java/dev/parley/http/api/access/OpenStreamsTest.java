@@ -40,10 +40,12 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Streams that were open before a right changed. Without that they would say something after 15 s, and go on. */
+@Tag("slow")
 final class OpenStreamsTest {
     /** Below the minute after which the server checks all streams anyway, which would hide a missed change. */
     private static final Duration SOON = Duration.ofSeconds(50);

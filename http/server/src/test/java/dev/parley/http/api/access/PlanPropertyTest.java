@@ -22,12 +22,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Makes random changes of every kind, and compares each plan with what the applications read before and after its release. Set the system
  * properties {@code plan.seed} and {@code plan.steps} to try other or longer sequences.
  */
+@Tag("slow")
 final class PlanPropertyTest {
     private static final int STEPS = Integer.getInteger("plan.steps", 200);
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;

@@ -17,6 +17,12 @@ final class ProcessTokenTest {
                 + new ProcessToken(process, placement).text(text -> Integer.toHexString(text.hashCode()));
     }
 
+    private static String createUser(TestServer server, String user, String role) {
+        server.put("/v1/access/users/" + user, "{\"roles\":[\"" + role + "\"]}");
+        HttpReply created = server.post("/v1/access/tokens", "{\"user\":\"" + user + "\"}");
+        return "Authorization: Bearer " + created.json().path("token").asText();
+    }
+
     @Test
     void aProgramActsAsWhoeverRegisteredItsProcessAndOnlyWhileItRuns(@TempDir Path output) {
         try (ProcessNode node = new ProcessNode(output)) {
@@ -24,13 +30,8 @@ final class ProcessTokenTest {
             node.run();
             String role = "{\"permissions\":[\"read key app/*\",\"write process a.*\",\"read process a.*\"]}";
             ProcessNode.await(() -> server.put("/v1/access/roles/app", role).status() / 100 == 2);
-            server.put("/v1/access/users/app", "{\"roles\":[\"app\"]}");
-            server.put("/v1/access/users/ann", "{\"roles\":[\"root\"]}");
-            String app = "Authorization: Bearer "
-                    + server.post("/v1/access/tokens", "{\"user\":\"app\"}")
-                            .json()
-                            .path("token")
-                            .asText();
+            String app = createUser(server, "app", "app");
+            String ann = createUser(server, "ann", "root");
             assertEquals(204, server.put("/v1/access", "{\"mode\":\"enforce\"}").status());
             HttpReply started = server.post("/v1/singletons", "{\"name\":\"a.1\",\"kind\":\"cron\"}", app);
             assertEquals(201, started.status(), started::body);
@@ -52,6 +53,13 @@ final class ProcessTokenTest {
                             .path("expires_at")
                             .isNull(),
                     "what it makes of its token ends, too");
+
+            node.setInRun(true);
+            HttpReply updated =
+                    server.post("/v1/processes/a.1:update", "{\"kind\":\"cron\",\"arguments\":{\"a\":1}}", ann);
+            assertEquals(2, updated.status() / 100, updated::body);
+            assertEquals(403, server.get("/v1/kv/other", token).status(), "an update lends the run no permission");
+            assertEquals(404, server.get("/v1/kv/app/1", token).status());
 
             assertEquals(2, server.post("/v1/processes/a.1:stop", "", app).status() / 100);
             ProcessNode.await(() -> server.get("/v1/kv/app/1", token).status() == 401);

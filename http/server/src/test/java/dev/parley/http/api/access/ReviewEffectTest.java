@@ -21,11 +21,13 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a review's effect covers, and reviews of schemas. Requests are written with single quotes in place of double quotes. */
+@Tag("slow")
 final class ReviewEffectTest {
     private static final String REVIEWS = "POST /v1/config-reviews ";
     private static final String DELETE_HOST = "'changes':[{'path':'orders/prod/db/host','delete':true}]";

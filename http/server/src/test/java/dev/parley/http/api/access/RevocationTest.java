@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests that are open or waiting when their user loses access. Bodies are written with single quotes in place of double quotes. */
 @Timeout(120)
+@Tag("slow")
 final class RevocationTest {
     private static final String CONFIG_WATCH = "/v1/config-watch?prefix=orders/prod/&prev=true";
 

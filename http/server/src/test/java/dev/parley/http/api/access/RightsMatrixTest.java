@@ -22,6 +22,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -141,6 +142,7 @@ final class RightsMatrixTest {
     }
 
     @Test
+    @Tag("slow")
     void theRightKindWithAnotherNameTellsAndChangesNothingOfTheApplication() throws Exception {
         matrix.prepareFor("app_outside");
         fillApplication();

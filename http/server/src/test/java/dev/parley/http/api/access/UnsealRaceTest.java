@@ -16,12 +16,14 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plain text never wins over a secret that is written at the same time. Requests are written with single quotes in place of double quotes. */
+@Tag("slow")
 final class UnsealRaceTest {
     private static final String LAYER = "/v1/config/orders/prod/";
     private static final String PLAIN = "'changes':[{'path':'orders/prod/db/password','value':'plain'}]";

@@ -11,9 +11,11 @@ import dev.parley.http.server.HttpReply;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Services that nobody can try, under a protection that requires roll-outs. Dora is a developer, Lea a lead, and deploy needs no review. */
+@Tag("slow")
 final class UntriedTargetsTest {
     private static final String JOB = "'changes':[{'path':'reports/prod/pool','value':2}]";
     private static final String STAGES = "'stages':[{'instances':1,'for':'1s'}],'stop_when':{'silent':1}";

@@ -8,9 +8,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Base64;
 import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Creating, changing and deleting a user gives nobody more than was asked for. */
+@Tag("slow")
 final class UserLifecycleTest {
     private final EnforcedServer enforced = new EnforcedServer();
 

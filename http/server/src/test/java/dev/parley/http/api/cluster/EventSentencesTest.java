@@ -17,6 +17,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class EventSentencesTest {
@@ -26,6 +27,7 @@ final class EventSentencesTest {
             "(?:addEvent\\(|ConfigEvents\\.add\\(\\s*run,|tellLevel\\(|\\bevent\\(run,|\\.add\\(\\s*Event\\.[A-Z]+,)\\s*\"(\\w+)\"");
 
     @Test
+    @Tag("slow")
     void everyEventHasASentence() throws IOException {
         Set<String> events = emitted();
         assertTrue(events.containsAll(List.of("node_joined", "queue_raised", "digest_differs")), events::toString);

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -107,6 +108,7 @@ final class HookBodiesTest {
 
     @ParameterizedTest
     @EnumSource(value = HookFormat.class, names = "JSON", mode = EnumSource.Mode.EXCLUDE)
+    @Tag("slow")
     void usersTextStaysTextAndFitsTheChat(HookFormat format) {
         String address = "https://" + "h".repeat(253) + ":65535/" + "p".repeat(200);
         assertTrue(ConsoleLink.isAddress(address));

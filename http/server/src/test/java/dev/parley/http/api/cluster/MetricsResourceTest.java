@@ -41,6 +41,17 @@ final class MetricsResourceTest {
     }
 
     @Test
+    void aLongRequestIsAttributedToItsCaller() {
+        server.post("/v3/kv/range", "{\"key\":\"YQ==\"" + " ".repeat(100_000) + "}");
+        String load = server.get("/v1/load").body();
+        assertTrue(load.contains("\"heaviest\":\"address 127.0.0.1\""), load);
+        String scrape = server.get("/metrics").body();
+        assertEquals(0, value(scrape, "parley_turns_waiting"));
+        assertEquals(0, value(scrape, "parley_turns_refused_total"));
+        assertEquals(0, value(scrape, "parley_turns_wait_seconds_total"), 1);
+    }
+
+    @Test
     @DisplayName("what is measured follows what happens")
     void whatIsMeasuredFollowsWhatHappens() {
         server.put("/v1/kv/a", "1");

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -156,6 +157,7 @@ class ConfigAppResourceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {PROD, "/v1/config?prefix=orders/prod/&relative=true"})
+    @Tag("slow")
     void deletionsAndRevertedRolloutsWakeALongPoll(String target) {
         set("orders/prod/pool", "1");
         set("orders/prod/old", "1");

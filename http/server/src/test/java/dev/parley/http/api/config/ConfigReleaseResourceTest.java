@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -156,6 +157,7 @@ class ConfigReleaseResourceTest {
     }
 
     @Test
+    @Tag("slow")
     void tenThousandChangesAreReleasedRolledOutAndRolledBack() {
         long before = set("large-marker", "1");
         assertEquals(

@@ -9,6 +9,7 @@ import dev.parley.http.server.TestServer;
 import java.util.List;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +30,7 @@ final class GossipNamesTest {
 
     @ParameterizedTest
     @CsvSource({"/v1/channels, data, channels, 256", "/v1/chat/rooms, text, rooms, 1000"})
+    @Tag("slow")
     void aFullClusterServesOtherUsersAndADeletionFreesTheName(String path, String field, String limit, int max) {
         server.node().useNewestFormat();
         var users = new RightsMatrix(server);

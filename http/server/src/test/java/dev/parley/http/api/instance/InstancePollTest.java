@@ -25,11 +25,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The request of an instance over HTTP, and what a node decides alone for clients of the released requests. */
+@Tag("slow")
 final class InstancePollTest {
     private static final String ORDERS = "/v1/config-apps/orders?profiles=prod";
 

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class BulkResourceTest {
@@ -185,6 +186,7 @@ class BulkResourceTest {
     }
 
     @Test
+    @Tag("slow")
     void aClientThatReadsNothingBeforeItHasSentEverythingIsServed() {
         int lines = 200_000;
         String body = IntStream.range(0, lines)

@@ -10,6 +10,7 @@ import dev.parley.store.replica.SingleNode;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever a node hands out, a node takes back. */
@@ -40,6 +41,7 @@ final class ExportRoundTripTest {
     }
 
     @Test
+    @Tag("slow")
     void aLedgerThatIsTooLargeForMemoryLoadsAgain() {
         try (TestServer server = TestServer.start();
                 TestServer other = TestServer.start()) {

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -152,6 +153,7 @@ class KeyListResourceTest {
     }
 
     @Test
+    @Tag("slow")
     void aLongListEndsEarlyRatherThanGrowingWithoutBound() {
         byte[] value = new byte[900_000];
         for (int i = 0; i < 12; i++) {
@@ -261,6 +263,7 @@ class KeyListResourceTest {
     }
 
     @Test
+    @Tag("slow")
     void aLargeRangeIsDeletedInSeveralRevisionsAndTheAnswerSaysSo() {
         String lines = IntStream.range(0, 20_500)
                 .mapToObj(i -> "{\"put\":{\"key\":\"large/" + i + "\",\"value\":\"\"}}")
@@ -319,6 +322,7 @@ class KeyListResourceTest {
     }
 
     @Test
+    @Tag("slow")
     void aSearchFindsNamesAndValuesAndGoesOnAfterAPageWithoutAny() {
         server.put("/v1/kv/s/Needle", "-");
         server.put("/v1/kv/s/x", "{\"größe\": \"a nEEdle in a stack\"}");

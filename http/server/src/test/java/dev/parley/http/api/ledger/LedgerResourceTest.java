@@ -23,6 +23,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -236,6 +237,7 @@ class LedgerResourceTest {
     }
 
     @Test
+    @Tag("slow")
     void aSnapshotMayBeLargerThanAnyOtherRequest() {
         for (int i = 0; i < 9; i++) {
             append("k", "x".repeat(1_000_000));

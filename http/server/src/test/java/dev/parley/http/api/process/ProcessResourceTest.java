@@ -495,4 +495,34 @@ final class ProcessResourceTest {
         server.post("/v1/processes/warned:stop", "");
         assertFalse(await("warned", "stopped").has("warning"));
     }
+
+    @Test
+    void aMigrationIsRefusedUnlessAnotherNodeCanTakeTheProcess(@TempDir Path directory) {
+        try (ProcessNode cluster = new ProcessNode(directory)) {
+            cluster.run();
+            cluster.server().post("/v1/singletons?timeout=60s", "{\"name\":\"job\",\"kind\":\"cron\"}");
+            cluster.addMember("n2", "kind:heartbeat");
+            cluster.draining.add("n3");
+            cluster.addMember("n3", "kind:cron");
+
+            HttpReply refused = cluster.server().post("/v1/processes/job:migrate", "");
+            assertProblem(409, "process-immovable", refused);
+            assertTrue(refused.body().contains("node n2 lacks the kind cron; node n3 is draining"), refused::body);
+            assertProblem(
+                    409, "process-immovable", cluster.server().post("/v1/processes/job:migrate", "{\"node\":\"n3\"}"));
+
+            cluster.draining.clear();
+            assertEquals(
+                    202,
+                    cluster.server()
+                            .post("/v1/processes/job:migrate", "", "Idempotency-Key: move")
+                            .status());
+            cluster.draining.addAll(List.of("n1", "n3"));
+            assertEquals(
+                    202,
+                    cluster.server()
+                            .post("/v1/processes/job:migrate", "", "Idempotency-Key: move")
+                            .status());
+        }
+    }
 }

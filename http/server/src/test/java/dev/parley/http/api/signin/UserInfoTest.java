@@ -15,8 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class UserInfoTest {
     private static final Map<String, Object> ANN =
             Map.of("sub", "ann-1", "email", "ann@corp.example", "groups", List.of("/team"));

@@ -32,6 +32,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -92,7 +93,7 @@ class WatchResourceTest {
             lines.lines().takeWhile(line -> !line.startsWith("event: bookmark")).forEach(line -> {});
             long put = put("w/old", "1");
             String two = lines.readLine() + lines.readLine() + lines.readLine() + "|" + lines.readLine();
-            assertTrue(two.matches("id: \\d+data: \\{\"revision\":\\d+}\\|id: " + put), two);
+            assertTrue(two.matches("id: \\d+data: \\{\"revision\":\\d+,.*}\\|id: " + put), two);
         }
     }
 
@@ -200,6 +201,7 @@ class WatchResourceTest {
 
     /** The writer does not wait for those who watch. */
     @Test
+    @Tag("slow")
     void aReaderThatDoesNotReadDelaysNobody() {
         try (SseClient slow = SseClient.open(server, "/v1/watch?prefix=w/slow/");
                 SseClient quick = SseClient.open(server, "/v1/watch?prefix=w/slow/&keys_only")) {

@@ -19,6 +19,7 @@ import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
@@ -55,6 +56,10 @@ class WatchSocketTest {
     void stop() {
         http.close();
         server.close();
+    }
+
+    private String log() {
+        return server.node().replica().log().orElseThrow().toString();
     }
 
     /** Takes what comes; bookmarks apart. */
@@ -135,7 +140,12 @@ class WatchSocketTest {
             JsonNode created =
                     client.send(create("\"id\":\"w\",\"prefix\":\"a/\"")).next();
             assertEquals(
-                    JSON.createObjectNode().put("id", "w").put("created", true).put("revision", 1), created);
+                    JSON.createObjectNode()
+                            .put("id", "w")
+                            .put("created", true)
+                            .put("log", log())
+                            .put("revision", 1),
+                    created);
             server.put("/v1/kv/b", "not watched");
             server.put("/v1/kv/a/1", "x");
             server.delete("/v1/kv/a/1");
@@ -164,6 +174,7 @@ class WatchSocketTest {
                     JSON.createObjectNode()
                             .put("id", 1)
                             .put("created", true)
+                            .put("log", log())
                             .put("revision", 0)
                             .put("sequence", 0),
                     created);
@@ -403,5 +414,18 @@ class WatchSocketTest {
                         .status());
         assertEquals(400, server.get("/v1/watch/ws").status());
         assertEquals(405, server.post("/v1/watch/ws", "").status());
+    }
+
+    @Test
+    void largeEventsAreNotCutWithinACharacter() {
+        String value = "€".repeat(40_000);
+        long first = server.put("/v1/kv/large/a", value).revision();
+        server.put("/v1/kv/large/b", value);
+        server.delete("/v1/kv?prefix=large/");
+        try (Client client = new Client()) {
+            client.send("{\"create\":{\"id\":1,\"prefix\":\"large/\",\"prev\":true,\"from\":" + (first + 2) + "}}")
+                    .next();
+            assertEquals(List.of(value, value), client.next().findValuesAsText("value"));
+        }
     }
 }

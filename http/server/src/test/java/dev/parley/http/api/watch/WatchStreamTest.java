@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.poll.WatchedRange;
+import dev.parley.http.message.HeapShare;
 import dev.parley.http.server.FixedReplica;
 import dev.parley.http.server.FixedView;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Keyspace;
 import dev.parley.store.replica.Replica.Reading;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.watch.Watch;
@@ -40,13 +42,23 @@ class WatchStreamTest {
         FixedReplica replica = new FixedReplica(any -> new Result.Unknown(), new Reading.Ready(view, 0));
         // each look at the clock takes a second
         LongSupplier clock = () -> nanos.addAndGet(1_000_000_000L);
+        var feed = new KeyFeed(
+                new WatchCursor(new Watch(range, Watch.Filter.ALL), from),
+                new WatchEvents(Keyspace.KV, withValue, false, false));
         return new WatchStream(
-                new WatchStream.Parts(Caller.ANYBODY, replica, watches, clock, 0, Duration.ofSeconds(3), () -> false),
+                new WatchStream.Parts(
+                        Caller.ANYBODY,
+                        replica,
+                        watches,
+                        clock,
+                        0,
+                        Duration.ofSeconds(3),
+                        () -> false,
+                        HeapShare.UNBOUNDED),
                 new WatchedRange(range, List.of()),
-                new KeyFeed(
-                        new WatchCursor(new Watch(range, Watch.Filter.ALL), from),
-                        new WatchEvents(dev.parley.store.data.Keyspace.KV, withValue, false, false)),
-                Optional.empty());
+                feed,
+                Optional.empty(),
+                new ResumeCheck(replica, feed, 0));
     }
 
     private static String run(WatchStream stream, ByteArrayOutputStream out) throws IOException {

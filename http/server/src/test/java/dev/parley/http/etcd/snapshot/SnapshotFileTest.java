@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -138,6 +139,7 @@ class SnapshotFileTest {
     /** Damage below a correct checksum. {@code -Dfuzz.seed} and {@code -Dfuzz.rounds} make it search further. */
     @Test
     @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Tag("slow")
     void wrongPagesAreRefusedOrRead() throws IOException {
         save(200, new Random(2).ints(400, 0, 60).toArray());
         byte[] sound = database().array();

@@ -1,9 +1,8 @@
 package dev.parley.http.cli.shared.child;
 
 import dev.parley.coordination.process.guard.ProcessGroup;
-import dev.parley.http.cli.shared.terminal.CommandFailure;
-import dev.parley.http.cli.shared.terminal.ExitCode;
 import java.io.File;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.Charset;
@@ -48,7 +47,7 @@ public final class ChildProcess implements AutoCloseable {
         this.exit = exit;
         this.terminal = terminal;
         this.leadsSession = leadsSession;
-        tree.setRoot(pid, leadsSession);
+        tree.setRoot(pid, exit, leadsSession);
         terminal.ifPresent(shared -> shared.setProgram(pid));
     }
 
@@ -59,23 +58,27 @@ public final class ChildProcess implements AutoCloseable {
 
     /** Starts a program with the standard streams of {@code run}, and in a session of its own unless there is a terminal to share. */
     public static ChildProcess program(List<String> words, Map<String, String> environment) throws IOException {
-        if (!hasTerminal()) {
-            return inNewSession(words, environment, Redirect.INHERIT);
-        }
-        long limit = newLimitMark();
-        ProcessBuilder builder = builder(withFileLockLimit(limit), words, environment);
-        return start(builder, new ProcessTree("sh", addRunMark(builder), OptionalLong.of(limit)), false);
+        return startForRun(words, environment, Redirect.INHERIT, !hasTerminal());
     }
 
     private static boolean hasTerminal() {
         return ProcessStat.of(ProcessHandle.current())
-                .filter(ProcessStat::hasTerminal)
-                .isPresent();
+                .map(ProcessStat::hasTerminal)
+                .orElseGet(ChildProcess::canOpenTerminal);
+    }
+
+    private static boolean canOpenTerminal() {
+        try {
+            new FileInputStream("/dev/tty").close();
+            return true;
+        } catch (IOException noTerminal) {
+            return false;
+        }
     }
 
     /** Starts a shell command. It has no standard input, which belongs to the program. */
     public static ChildProcess shellCommand(String command, Map<String, String> environment) throws IOException {
-        return inNewSession(List.of("/bin/sh", "-c", command), environment, Redirect.from(new File("/dev/null")));
+        return startForRun(List.of("/bin/sh", "-c", command), environment, Redirect.from(new File("/dev/null")), true);
     }
 
     /**
@@ -88,12 +91,30 @@ public final class ChildProcess implements AutoCloseable {
         if (!Executables.exists(words.getFirst())) {
             throw new IOException("there is no executable file of that name");
         }
+        return ProcessStat.IS_AVAILABLE
+                ? markedJob(words, environment, timeLeft)
+                : sampledJob(words, environment, timeLeft);
+    }
+
+    private static ChildProcess markedJob(
+            List<String> words, Map<String, String> environment, Supplier<Duration> timeLeft) throws IOException {
         long mark = newLimitMark();
         ProcessBuilder builder = builder(withFileLockLimit(mark), words, environment);
         // The name is unique because locks can be nested. A node would refuse a name that begins with PARLEY_.
         String variable = "_PARLEY_LOCK_" + mark;
         builder.environment().put(variable, "1");
-        var tree = new ProcessTree("bash", variable + "=1", OptionalLong.of(mark));
+        return startJob(builder, new MarkedTree("bash", variable + "=1", OptionalLong.of(mark)), timeLeft);
+    }
+
+    static ChildProcess sampledJob(List<String> words, Map<String, String> environment, Supplier<Duration> timeLeft)
+            throws IOException {
+        var pipe = new LivenessPipe();
+        ProcessBuilder builder = builder(pipe.wrapper(), words, environment);
+        return startJob(builder, new SampledTree("bash", Optional.of(pipe)), timeLeft);
+    }
+
+    private static ChildProcess startJob(ProcessBuilder builder, ProcessTree tree, Supplier<Duration> timeLeft)
+            throws IOException {
         tree.killAfter(timeLeft.get());
         if (!timeLeft.get().isPositive()) {
             tree.close();
@@ -119,13 +140,27 @@ public final class ChildProcess implements AutoCloseable {
         }
     }
 
-    private static ChildProcess inNewSession(List<String> words, Map<String, String> environment, Redirect input)
+    /** @param wantsSession whether the child leads a new session, if the system can start one and list its processes */
+    private static ChildProcess startForRun(
+            List<String> words, Map<String, String> environment, Redirect input, boolean wantsSession)
             throws IOException {
-        String setsid = Executables.findTool("setsid")
-                .orElseThrow(() ->
-                        new CommandFailure(ExitCode.FAILED, "parley run requires Linux, with sh and setsid installed"));
-        ProcessBuilder builder = builder(List.of(setsid), words, environment).redirectInput(input);
-        return start(builder, new ProcessTree("sh", addRunMark(builder), OptionalLong.empty()), true);
+        if (!ProcessStat.IS_AVAILABLE) {
+            // Like setsid, env exits with 127 if the program is missing. However, it takes a=b for a variable.
+            List<String> wrapper = words.getFirst().contains("=") ? List.of() : List.of(Executables.requireTool("env"));
+            ProcessBuilder builder = builder(wrapper, words, environment).redirectInput(input);
+            addRunMark(builder);
+            return start(builder, new SampledTree("sh", Optional.empty()), false);
+        }
+        Optional<String> setsid = Executables.findTool("setsid");
+        if (wantsSession && setsid.isPresent()) {
+            ProcessBuilder builder =
+                    builder(List.of(setsid.get()), words, environment).redirectInput(input);
+            return start(builder, new MarkedTree("sh", addRunMark(builder), OptionalLong.empty()), true);
+        }
+        long limit = newLimitMark();
+        ProcessBuilder builder =
+                builder(withFileLockLimit(limit), words, environment).redirectInput(input);
+        return start(builder, new MarkedTree("sh", addRunMark(builder), OptionalLong.of(limit)), false);
     }
 
     /** Returns the mark as {@code NAME=value}. */
@@ -145,12 +180,13 @@ public final class ChildProcess implements AutoCloseable {
 
     private static ChildProcess start(ProcessBuilder builder, ProcessTree tree, boolean leadsSession)
             throws IOException {
+        // Like standard input, the terminal and the other descriptors belong to the program and not to shell commands.
+        boolean isProgram = builder.redirectInput().equals(Redirect.INHERIT);
         Optional<SharedTerminal> terminal =
-                !leadsSession && hasTerminal() ? Optional.of(new SharedTerminal()) : Optional.empty();
+                isProgram && !leadsSession && hasTerminal() ? Optional.of(new SharedTerminal()) : Optional.empty();
         try {
             PosixSignals.makeDeliverable("TERM");
-            // Like standard input, the caller's other descriptors belong to the program and not to shell commands.
-            if (builder.redirectInput().equals(Redirect.INHERIT) && InheritedDescriptors.exist()) {
+            if (isProgram && InheritedDescriptors.exist()) {
                 var descriptors = new InheritedDescriptors();
                 long pid = descriptors.spawn(builder);
                 return new ChildProcess(pid, descriptors.onExit(pid), tree, terminal, leadsSession);

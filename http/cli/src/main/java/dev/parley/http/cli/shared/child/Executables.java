@@ -1,6 +1,7 @@
 package dev.parley.http.cli.shared.child;
 
 import java.io.File;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -22,6 +23,10 @@ final class Executables {
 
     static Optional<String> findTool(String name) {
         return find(name, TOOL_PATH);
+    }
+
+    static String requireTool(String name) throws IOException {
+        return findTool(name).orElseThrow(() -> new IOException(name + " is not installed"));
     }
 
     private static Optional<String> find(String name, String path) {

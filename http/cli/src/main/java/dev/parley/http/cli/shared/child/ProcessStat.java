@@ -12,7 +12,10 @@ import java.util.Optional;
  * @param hasTerminal whether the process has a controlling terminal, and can therefore open {@code /dev/tty}
  */
 record ProcessStat(boolean isZombie, boolean isSuspended, boolean hasTerminal) {
-    /** Returns empty if the process no longer exists. */
+    /** Whether this system shows its processes in {@code /proc}. */
+    static final boolean IS_AVAILABLE = of(ProcessHandle.current()).isPresent();
+
+    /** Returns empty if the process no longer exists, or if the system does not show it. */
     static Optional<ProcessStat> of(ProcessHandle process) {
         try {
             String line = Files.readString(Path.of("/proc/" + process.pid() + "/stat"), StandardCharsets.ISO_8859_1);

@@ -8,81 +8,62 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * All processes that stem from one child of {@code parley run} or {@code parley lock}. One thread uses an instance.
- *
- * <p>A process belongs to the tree if it has inherited a mark, or if its parent or the leader of its group or session belongs to the tree.
- * One mark is an environment variable. A child without a session of its own needs a second mark for orphans that have cleared their
- * environment: a unique value of {@code RLIMIT_LOCKS}, which Linux passes on and shows in {@code /proc}, but does not enforce. A cgroup
- * would be exact, but ordinary users cannot create one in a container or under cron.
+ * All processes that stem from one child of {@code parley run} or {@code parley lock}. The subclasses differ in how they find them.
  *
  * <p>A watchdog kills the tree if this JVM cannot. The watchdog reads from a pipe, which the kernel closes when the JVM dies, and it can be
  * given a timeout for a JVM that is paused. A node's {@link dev.parley.coordination.process.guard.Guard} does the same, but a second JVM
- * would double the memory of a command. The watchdog is therefore a shell script, and this class uses the same script for its own searches.
+ * would double the memory of a command. The watchdog is therefore a shell script, and the same script searches and signals for this JVM.
  */
-public final class ProcessTree implements AutoCloseable {
+public abstract sealed class ProcessTree implements AutoCloseable permits MarkedTree, SampledTree {
     private static final String SCRIPT = readScript();
 
-    private final String variable;
-    private final OptionalLong limit;
+    private final Map<String, String> marks;
     private final Process watchdog;
-    private List<ProcessHandle> members = List.of();
-
-    /** The id of the child if it leads a session, which keeps that id after the child has ended. */
-    private OptionalLong session = OptionalLong.empty();
+    private List<Long> watched = List.of();
 
     /**
      * Starts the watchdog. The child must be started afterwards, so that it never runs unwatched.
      *
      * @param shell runs the watchdog: {@code sh} needs less memory, but only {@code bash} supports {@link #killAfter}
-     * @param variable the child's mark, as {@code NAME=value}
-     * @param limit the child's {@code RLIMIT_LOCKS}, if that is a mark too
+     * @param marks the variables that tell the script what to search for
      */
-    ProcessTree(String shell, String variable, OptionalLong limit) throws IOException {
-        this.variable = variable;
-        this.limit = limit;
+    ProcessTree(String shell, Map<String, String> marks) throws IOException {
+        this.marks = marks;
         watchdog = script(shell, "watch").redirectOutput(Redirect.DISCARD).start();
     }
 
-    void setRoot(long pid, boolean leadsSession) {
-        session = leadsSession ? OptionalLong.of(pid) : OptionalLong.empty();
-        setMembers(Stream.of(pid));
-    }
+    abstract void setRoot(long pid, CompletableFuture<Integer> exit, boolean leadsSession);
+
+    /** Records the current processes, so that they are still found after their parents have ended. */
+    abstract void refresh();
+
+    /** Cheap enough for polling. */
+    public abstract boolean isRunning();
+
+    public abstract void signal(String name);
+
+    /** Sends SIGKILL. A process survives that if it belongs to another user, or for as long as it is blocked in the kernel. */
+    public abstract void kill();
 
     /** Makes the watchdog kill the tree after the timeout, unless this method is called again before then. */
     public void killAfter(Duration timeout) {
-        send(String.format(Locale.ROOT, "timeout %.3f", Math.max(timeout.toMillis(), 1) / 1e3));
+        send("timeout " + seconds(timeout));
     }
 
-    /** Records the current processes, so that they are still found after their parents have ended. */
-    void refresh() {
-        perform("list");
-    }
-
-    /** Searches only when all known processes have ended, so it is cheap enough for polling. */
-    public boolean isRunning() {
-        if (members.stream().noneMatch(ProcessTree::isRunning)) {
-            refresh();
-        }
-        return !members.isEmpty();
-    }
-
-    public void signal(String name) {
-        perform("signal " + name);
-    }
-
-    /** Sends SIGKILL. A process survives that if it belongs to another user, or for as long as it is blocked in the kernel. */
-    public void kill() {
-        List<ProcessHandle> known = members;
-        perform("kill");
-        Stream.concat(known.stream(), members.stream()).forEach(ProcessHandle::destroyForcibly);
+    /** Formats a timeout for the watchdog's {@code read -t}. */
+    String seconds(Duration timeout) {
+        return String.format(Locale.ROOT, "%.3f", Math.max(timeout.toMillis(), 1) / 1e3);
     }
 
     /** Ends the watchdog without killing anything else. */
@@ -91,53 +72,59 @@ public final class ProcessTree implements AutoCloseable {
         watchdog.destroyForcibly();
     }
 
-    private void perform(String action) {
-        try {
-            Process shell = script("sh", action + " " + knownIds()).start();
-            try (InputStream output = shell.getInputStream()) {
-                String line = new String(output.readAllBytes(), StandardCharsets.US_ASCII);
-                if (!line.endsWith("\n")) {
-                    throw new IOException("the search for processes was cut short");
-                }
-                setMembers(Stream.of(line.strip().split(" "))
-                        .filter(id -> !id.isEmpty())
-                        .map(Long::valueOf));
-            }
-        } catch (IOException noShell) {
-            // The program may have used up the limit of processes. Descendants can be found without a new one.
-            setMembers(members.stream()
-                    .filter(ProcessTree::isRunning)
-                    .flatMap(member -> Stream.concat(Stream.of(member), member.descendants()))
-                    .map(ProcessHandle::pid));
+    /** Tells the watchdog the known processes. Only changes are sent, because every message restarts the watchdog's timeout. */
+    void watch(List<Long> ids) {
+        if (!ids.equals(watched)) {
+            watched = ids;
+            send("members " + joined(ids));
         }
     }
 
-    private void setMembers(Stream<Long> ids) {
-        members = ids.distinct().flatMap(id -> ProcessHandle.of(id).stream()).toList();
-        send("members " + knownIds());
+    /** Returns the ids that the script prints. */
+    List<Long> runScript(String action, List<Long> knownIds) throws IOException {
+        Process shell = script("sh", action + " " + joined(knownIds)).start();
+        try (InputStream output = shell.getInputStream()) {
+            String line = new String(output.readAllBytes(), StandardCharsets.US_ASCII);
+            if (!line.endsWith("\n")) {
+                throw new IOException("the search for processes was cut short");
+            }
+            return Stream.of(line.strip().split(" "))
+                    .filter(id -> !id.isEmpty())
+                    .map(Long::valueOf)
+                    .toList();
+        }
     }
 
-    /** A handle knows when its process started, so an id that another process has since been given is left out. */
-    private String knownIds() {
-        return Stream.concat(
-                        session.stream().boxed(),
-                        members.stream().filter(ProcessHandle::isAlive).map(ProcessHandle::pid))
-                .map(String::valueOf)
-                .collect(Collectors.joining(" "));
+    private static String joined(List<Long> ids) {
+        return ids.stream().map(String::valueOf).collect(Collectors.joining(" "));
+    }
+
+    /** Returns those of the processes that are still running, each followed by its descendants. */
+    static List<ProcessHandle> withDescendants(List<ProcessHandle> processes) {
+        Set<ProcessHandle> found = new LinkedHashSet<>();
+        for (ProcessHandle process : processes) {
+            if (isRunning(process) && found.add(process)) {
+                try {
+                    process.descendants().forEach(found::add);
+                } catch (RuntimeException notListed) {
+                    // On macOS, listing the processes can fail while their number grows. The next search catches up.
+                }
+            }
+        }
+        return List.copyOf(found);
     }
 
     /** The script has its own session and no "parley" in its command line, so that signals meant for this JVM do not hit it too. */
     private ProcessBuilder script(String shell, String arguments) throws IOException {
         List<String> words = new ArrayList<>();
         Executables.findTool("setsid").ifPresent(words::add);
-        words.add(Executables.findTool(shell).orElseThrow(() -> new IOException(shell + " is not installed")));
+        words.add(Executables.requireTool(shell));
         words.addAll(List.of("-c", "eval \"$TREE_SCRIPT\"", "process-tree"));
         words.addAll(List.of(arguments.split(" ")));
         var builder = new ProcessBuilder(words).redirectError(Redirect.DISCARD);
         builder.environment().clear();
         builder.environment().put("PATH", Executables.TOOL_PATH);
-        builder.environment().put("TREE_VARIABLE", variable);
-        limit.ifPresent(value -> builder.environment().put("TREE_LIMIT", Long.toString(value)));
+        builder.environment().putAll(marks);
         builder.environment().put("TREE_SCRIPT", SCRIPT);
         return builder;
     }
@@ -161,7 +148,7 @@ public final class ProcessTree implements AutoCloseable {
     }
 
     /** Java considers a zombie to be alive. */
-    private static boolean isRunning(ProcessHandle process) {
+    static boolean isRunning(ProcessHandle process) {
         return process.isAlive()
                 && !ProcessStat.of(process).map(ProcessStat::isZombie).orElse(false);
     }

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>Ctrl-C must be told from a SIGINT for this JVM alone, which still asks it to stop the program. Java does not reveal a signal's
  *       sender, so an idle shell in the group serves as a <em>witness</em>: it dies only of a SIGINT that the program has received too.
- *   <li>Ctrl-Z suspends this JVM only once it has suspended the program, which may also ignore the key or suspend itself.
+ *   <li>Ctrl-Z suspends this JVM only once it has suspended the program, which may also ignore the key or suspend itself. Only
+ *       {@code /proc} shows that, so the key suspends this JVM at once on other systems.
  *   <li>Ctrl-\ does not make this JVM print its threads.
  * </ul>
  */
@@ -36,7 +37,7 @@ final class SharedTerminal implements AutoCloseable {
     /** The program must be started afterwards, so that the witness sees every key that the program does. */
     SharedTerminal() {
         // A script's background job shares the terminal too, but no shell would resume this JVM along with it.
-        jobControl = StreamKind.of(0) == StreamKind.TERMINAL
+        jobControl = ProcessStat.IS_AVAILABLE && StreamKind.of(0) == StreamKind.TERMINAL
                 ? Optional.of(new PosixSignals(List.of("TSTP", "CHLD"), signal -> suspendWithProgram()))
                 : Optional.empty();
         // Linking to C takes long enough to delay a short program.

@@ -1,4 +1,4 @@
-# Finds and signals the processes of one child. The class ProcessTree explains the method, and runs this script with "sh -c":
+# Finds and signals the processes of one child. The class MarkedTree explains the search, and ProcessTree runs this script:
 #
 #   list [PID...]           prints the ids of the processes; each PID is a process that is known to be one of them
 #   signal NAME [PID...]    also sends a signal to them
@@ -6,6 +6,7 @@
 #   watch                   kills them when standard input ends, or stays silent for too long
 #
 # TREE_VARIABLE is the NAME=value that marks the processes. TREE_LIMIT, if it is set, is the limit of file locks that marks them.
+# Without TREE_VARIABLE, the script acts only on the ids that it is given, and needs neither /proc nor grep.
 trap '' HUP INT QUIT TERM TSTP PIPE
 
 # Sets ids to the process ids in paths such as /proc/12/stat.
@@ -19,7 +20,7 @@ ids_of() {
 
 # Replaces members with the running processes that are members already, have a mark, or descend from such a process.
 find_members() {
-  [ -e /proc/self/stat ] || return 0
+  [ -n "$TREE_VARIABLE" ] || return 0
   ids_of $(grep -lzxF "$TREE_VARIABLE" /proc/[0-9]*/environ) \
     ${TREE_LIMIT:+$(grep -l "^Max file locks  *$TREE_LIMIT " /proc/[0-9]*/limits)}
   ids="$members$ids" known=none

@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Against a node, whose clients of gRPC have their own tests. */
+@Tag("slow")
 final class GrpcLoopTest {
     /** Time passes by looking at the clock, so a slow machine does no less. */
     private static final long LOOK_NANOS = 200_000;

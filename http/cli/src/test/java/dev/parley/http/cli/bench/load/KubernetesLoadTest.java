@@ -14,8 +14,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class KubernetesLoadTest {
     /** The clock advances when it is read, so a slow machine does as many operations as a fast one. */
     private static final long TICK_NANOS = 100_000;

@@ -40,6 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code parley config plan} and {@code apply} against a node in memory. */
+@Tag("slow")
 final class ConfigFilesCommandTest {
     private record Result(int exitCode, String out, String err) {}
 

@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A command never changes another setting, however similar its name is. The system property {@code names.seed} selects other cases. */
+@Tag("slow")
 final class LookAlikeNamesTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 

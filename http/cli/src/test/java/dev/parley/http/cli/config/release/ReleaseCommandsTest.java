@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Promoting, reverting and finding changes. */
+@Tag("slow")
 final class ReleaseCommandsTest {
     private static final String PROMOTE = "config promote shop --from test --to live ";
 

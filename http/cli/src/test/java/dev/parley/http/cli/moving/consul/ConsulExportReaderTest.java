@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -107,6 +108,7 @@ final class ConsulExportReaderTest {
     }
 
     @Test
+    @Tag("slow")
     void aDamagedExportIsReadOrRefusedWithTheNameOfTheFile() throws IOException {
         var random = new Random(SEED);
         String replacements = "[]{}\",:0-e=\\/*\0\u00ff";

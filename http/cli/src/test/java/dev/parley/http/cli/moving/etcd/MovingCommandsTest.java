@@ -38,10 +38,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Imports and exports with access control on either side. A second Parley node stands in for etcd. */
+@Tag("slow")
 final class MovingCommandsTest {
     @TempDir
     Path directory;

@@ -8,10 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A child receives the signals that are sent to it, also if the JVM was started with those signals ignored. */
+/** A child receives the signals that are sent to it, also if the JVM was started with those signals ignored. Needs Linux. */
+@Tag("extended")
 final class IgnoredSignalsTest {
     /** The shell signals its parent, which must survive, and then itself. SIGUSR1 is not made deliverable and so stays ignored. */
     private static final String PROGRAM = """

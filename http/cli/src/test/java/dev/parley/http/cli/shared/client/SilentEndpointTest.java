@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A proxy in front of the test server stands for a second node, which can hang. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class SilentEndpointTest {
     private static TestServer server;
     private final TcpProxy front = TcpProxy.to(server.port());

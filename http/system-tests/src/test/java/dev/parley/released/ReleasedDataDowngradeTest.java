@@ -1,0 +1,106 @@
+package dev.parley.released;
+
+import static dev.parley.released.ReleasedDataCluster.NODES;
+import static dev.parley.released.ReleasedDataWrites.COMMAND;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** With the format level held, all nodes go from the newest release to today's build, take writes of every kind, and go back. */
+@Tag("extended")
+final class ReleasedDataDowngradeTest {
+    private static final String SERVICE = "upgraded";
+    private static final String ROLLED_OUT = SERVICE + "/prod/pool";
+
+    private final ReleasedDataFixture release = ReleasedDataFixture.of(Recordings.RELEASES.getLast());
+    private final String released = release.classPath();
+    private final String today = ReleasedDataNode.today();
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void anUpgradeIsRevertedWithoutLoss() throws IOException {
+        try (var cluster = new ReleasedDataCluster(directory, release)) {
+            cluster.startAll(released, COMMAND);
+            ReleasedDataClient first = cluster.client(1);
+            ReleasedDataWrites.createAdministrator(first);
+            ReleasedDataNode.await(
+                    "registration of all nodes", () -> formatLevels(first).size() == NODES);
+            List<String> levels = formatLevels(first);
+            String hold = "--cluster.format-level-max=" + levels.getFirst();
+
+            replace(cluster, 1, today, COMMAND, hold);
+            var mixed = ReleasedDataWrites.through(first, "mixed");
+            replace(cluster, 2, today, COMMAND, hold);
+            replace(cluster, 3, today, COMMAND, hold);
+            assertEquals(levels, formatLevels(first));
+            assertEquals(
+                    levels.getFirst(),
+                    first.get("/v1/status").path("format_level_max").asText());
+
+            cluster.say("held");
+            var upgraded = ReleasedDataWrites.through(cluster.client(2), SERVICE);
+            awaitAllCurrent(cluster);
+            Path backup = directory.resolve("backup");
+            first.download("/v1/backup", backup);
+            goBackDuringRollout(cluster);
+
+            mixed.assertKept();
+            upgraded.assertKept();
+            cluster.assertWholeChat();
+            cluster.restore(released, backup, "restored");
+        }
+    }
+
+    private void goBackDuringRollout(ReleasedDataCluster cluster) throws IOException {
+        String endpoints = cluster.clients().stream()
+                .map(client -> "http://127.0.0.1:" + client.port())
+                .collect(Collectors.joining(","));
+        try (var canary = new ReleasedDataInstance(
+                        directory.resolve("canary"), today, endpoints, SERVICE + "/prod", "zone=a");
+                var load = new ReleasedDataLoad(cluster.clients())) {
+            canary.awaitRunning("1-1");
+            ReleasedDataRollout.start(cluster.client(1), ROLLED_OUT, "2");
+            canary.awaitRunning("2-1");
+
+            // Node 3 loses its tables, so the release must also rebuild them from what today's build has written.
+            cluster.node(3).stop();
+            Files.move(directory.resolve("n3/tables"), directory.resolve("n3-tables"));
+            for (int node = NODES; node >= 1; node--) {
+                replace(cluster, node, released, COMMAND);
+            }
+            load.awaitProgress();
+            load.finish();
+            assertEquals(List.of(), load.violations());
+            ReleasedDataRollout.assertFinishes(cluster.client(1), ROLLED_OUT, "2");
+            assertEquals(List.of("1-1", "2-1"), canary.ran());
+        }
+    }
+
+    private void replace(ReleasedDataCluster cluster, int node, String build, String... settings) {
+        cluster.restart(node, build, settings);
+        awaitAllCurrent(cluster);
+        cluster.allHoldTheSame("after the " + (build.equals(today) ? "upgrade" : "downgrade") + " of node " + node);
+    }
+
+    /** A linearizable read shows that a node is past any election, and has applied all earlier writes. */
+    private static void awaitAllCurrent(ReleasedDataCluster cluster) {
+        for (ReleasedDataClient client : cluster.clients()) {
+            ReleasedDataNode.await(
+                    "read on port " + client.port(),
+                    () -> client.send("GET", "/v1/kv/absent").status() == 404);
+        }
+    }
+
+    private static List<String> formatLevels(ReleasedDataClient node) {
+        return node.get("/v1/members?all=true").findValuesAsText("format_level");
+    }
+}

@@ -1,0 +1,94 @@
+package dev.parley.store.turns;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+final class TurnsTest {
+    private static final Party ANN = Party.ofUser("ann");
+
+    private final AtomicLong now = new AtomicLong();
+
+    /** Has no turn to give and no room to wait, so it denies whatever needs a turn. */
+    private final Turns full = new Turns(0, 0, now::get);
+
+    private static Future<?> start(Turns turns, BooleanSupplier gone, Runnable request) {
+        return CompletableFuture.runAsync(() -> turns.run(() -> ANN, gone, request), Thread::startVirtualThread);
+    }
+
+    private static TurnDenied denial(Future<?> request) {
+        return assertInstanceOf(
+                TurnDenied.class,
+                assertThrows(ExecutionException.class, request::get).getCause());
+    }
+
+    private static boolean steps(int count, int bytes) {
+        for (int i = 0; i < count; i++) {
+            Turns.step(bytes);
+        }
+        return true;
+    }
+
+    @Test
+    void onlyWorkBeyondTheFreeStepsNeedsATurn() throws Exception {
+        start(full, () -> false, () -> steps(PacedWork.STEPS_PER_CHECK, 0)).get();
+        start(full, () -> false, () -> steps(1, 1 << 20)).get();
+        start(full, () -> false, () -> Turns.exempt(() -> steps(100, 1 << 20))).get();
+        assertFalse(denial(start(full, () -> false, () -> steps(PacedWork.STEPS_PER_CHECK + 1, 0)))
+                .isClientGone());
+        assertFalse(denial(start(full, () -> false, () -> steps(2, 1 << 20))).isClientGone());
+    }
+
+    @Test
+    void aBlockedHolderLosesItsTurnAndNeedsAnotherForItsNextStep() throws Exception {
+        Turns turns = new Turns(1, 1 << 20, now::get);
+        var holds = new CompletableFuture<Boolean>();
+        var client = new CompletableFuture<Boolean>();
+        Future<?> stalled = start(turns, () -> true, () -> {
+            Turns.take();
+            holds.complete(true);
+            client.join();
+            Turns.step(0);
+        });
+        holds.get();
+        start(turns, () -> false, Turns::take).get();
+        now.addAndGet(Duration.ofSeconds(1).toNanos());
+        client.complete(true);
+        assertTrue(denial(stalled).isClientGone());
+    }
+
+    @Test
+    void waitingAndRunningWorkEndsWhenItsClientHasGone() {
+        for (int count = 0; count <= 1; count++) {
+            Turns turns = new Turns(
+                    count, 1 << 30, () -> now.addAndGet(Duration.ofMillis(60).toNanos()));
+            assertTrue(
+                    denial(start(turns, () -> true, () -> steps(100, 1 << 20))).isClientGone());
+            assertEquals(0, turns.waiting());
+        }
+    }
+
+    @Test
+    void aContinuationTakesTheTurnsOfItsRequest() throws Exception {
+        Turns turns = new Turns(1, 0, now::get);
+        var continuation = new CompletableFuture<Executor>();
+        start(turns, () -> true, () -> continuation.complete(Turns.continuation()))
+                .get();
+        Thread.startVirtualThread(() -> continuation.join().execute(Turns::take))
+                .join();
+        assertEquals(ANN, turns.usage().recent().orElseThrow().heaviest());
+    }
+}
