@@ -28,7 +28,8 @@ type ChangeOption interface{ applyTo(*release) }
 // A release is the request for a change, with the fields of its body.
 type release struct {
 	request
-	fields map[string]any
+	fields         map[string]any
+	unchangedSince map[string]int64 // by prefix
 }
 
 type changeOption func(*release)
@@ -43,9 +44,17 @@ func WaitForAll() ChangeOption {
 }
 
 // IfUnchanged lets a change fail with [ErrConflict] if an entry with the prefix has changed after the revision.
+// The conditions on other prefixes remain, and an earlier condition on the same prefix is replaced. A request has only
+// one revision, so all prefixes are checked against the oldest one.
 func IfUnchanged(prefix string, revision int64) ChangeOption {
 	return changeOption(func(r *release) {
-		r.fields["unchanged"] = map[string]any{"prefixes": []string{prefix}, "since": revision}
+		r.unchangedSince[prefix] = revision
+		prefixes, oldest := []string{}, revision
+		for each, since := range r.unchangedSince {
+			prefixes, oldest = append(prefixes, each), min(oldest, since)
+		}
+		slices.Sort(prefixes)
+		r.fields["unchanged"] = map[string]any{"prefixes": prefixes, "since": oldest}
 	})
 }
 
@@ -91,7 +100,11 @@ func (c *Client) ChangeClusterWide(
 	}
 	slices.SortFunc(changes, func(a, b change) int { return cmp.Compare(a.Path, b.Path) })
 
-	r := release{newRequest(http.MethodPost, "/v1/config-releases"), map[string]any{"changes": changes}}
+	r := release{
+		request:        newRequest(http.MethodPost, "/v1/config-releases"),
+		fields:         map[string]any{"changes": changes},
+		unchangedSince: map[string]int64{},
+	}
 	r.header.Set(idempotencyKey, randomID())
 	// The node gives up before the client does, because only the node knows what became of the change.
 	r.query.Set("timeout", fmt.Sprintf("%dms", min(voteTimeout, c.timeout/2).Milliseconds()))

@@ -42,6 +42,24 @@ func TestChangeCarriesItsOptionsAndReportsPendingNodes(t *testing.T) {
 		`{"changes":[{"path":"a","value":"x&y"}],"comment":"why","unchanged":{"prefixes":["a"],"since":7}}`+"\nall")
 }
 
+func TestConditionsAccumulateUnlessTheyNameTheSameLockOrPrefix(t *testing.T) {
+	t.Parallel()
+	var sent record
+	client := connect(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
+		io.Copy(&sent, r.Body)
+		fmt.Fprint(&sent, r.Header["Parley-Fence"], r.Header["If-Match"])
+		io.WriteString(w, `{"revision":10}`)
+	}))
+	term := &Lock{name: "l", token: 2}
+	term.kind.fencePrefix = "election/"
+	_, err := client.SetClusterWide(ctx, "a", 1, IfRevision(4),
+		IfUnchanged("a", 3), IfUnchanged("b", 7), IfUnchanged("a", 9),
+		FencedBy(&Lock{name: "l", token: 1}), FencedBy(term), FencedBy(&Lock{name: "l", token: 5}))
+	is(t, err, nil)
+	equal(t, sent.String(), `{"changes":[{"path":"a","value":1}],"unchanged":{"prefixes":["a","b"],"since":7}}
+[election/l:2,l:5] ["4"]`)
+}
+
 func TestFailedChangeSaysWhoObjectedAndWhetherItHappened(t *testing.T) {
 	t.Parallel()
 	vetoed := func(w http.ResponseWriter, _ *http.Request) {
@@ -106,6 +124,9 @@ func TestClaimWithUnknownOutcomeRunsJobOnlyIfItWasStored(t *testing.T) {
 			switch {
 			case !strings.HasPrefix(r.URL.Path, "/v1/kv/"):
 				new(electorate).serve(w, r)
+			case r.Method == http.MethodPut && r.Header.Get("Parley-Fence") != "election/report:7":
+				// Only a result has no fence. A claim without one is not stored, which fails the test.
+				w.Header().Set("Parley-Revision", "6")
 			case r.Method == http.MethodPut:
 				body, _ := io.ReadAll(r.Body)
 				body = bytes.Replace(body, []byte(`"claim":"`), []byte(`"claim":"`+claimPrefix), 1)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -37,8 +38,17 @@ type Condition struct{ header, value string }
 
 func (c Condition) addTo(header http.Header) {
 	if c != (Condition{}) {
-		header.Set(c.header, strings.Join(append(header.Values(c.header), c.value), ","))
+		others := slices.DeleteFunc(strings.Split(header.Get(c.header), ","), func(earlier string) bool {
+			return earlier == "" || withoutToken(earlier) == withoutToken(c.value)
+		})
+		header.Set(c.header, strings.Join(append(others, c.value), ","))
 	}
+}
+
+// withoutToken returns the lock that a fence names, and the whole value of any other condition.
+func withoutToken(value string) string {
+	lock, _, _ := strings.Cut(value, ":")
+	return lock
 }
 
 // IfRevision lets a write fail with [ErrConflict] unless the key was last changed in this revision. With 0, the key
@@ -51,6 +61,7 @@ func IfRevision(revision int64) Condition {
 }
 
 // FencedBy lets a write fail with [ErrLockLost] unless the lock is still held when the cluster applies the write.
+// The fences of other locks remain, and an earlier fence of the same lock is replaced.
 func FencedBy(lock *Lock) Condition {
 	return Condition{"Parley-Fence", lock.fence()}
 }

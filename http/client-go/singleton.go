@@ -68,10 +68,24 @@ func (s *singleton) serveTerm(run func(context.Context, *Lock) error) error {
 	return nil
 }
 
+// renewAfterLoss renews the lease of a lost term one more time, as soon as a node responds. The cluster may have kept the
+// lease through an outage. The work then has one TTL to stop, and cannot block a successor for longer.
+func renewAfterLoss(ctx context.Context, term *Lock) {
+	<-term.released
+	if context.Cause(term.ctx) != ErrLockLost {
+		return
+	}
+	for errors.Is(term.lease.renew(ctx, term.fence()), ErrUnavailable) && sleep(ctx, roundSpacing) {
+	}
+}
+
 // lead waits for run while the term is being renewed, so that a successor does not start before run has returned.
 func (s *singleton) lead(term *Lock, run func(context.Context, *Lock) error) error {
 	ctx, cancel := context.WithCancelCause(term.ctx)
 	defer cancel(ErrClosed)
+	working, stopRenewing := context.WithCancel(context.Background())
+	defer stopRenewing()
+	defer context.AfterFunc(term.ctx, func() { renewAfterLoss(working, term) })()
 	result := make(chan error, 1)
 	go func() {
 		err := recovering(func() error { return run(ctx, term) })

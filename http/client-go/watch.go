@@ -35,6 +35,7 @@ type Watcher struct {
 
 	mu     sync.Mutex
 	next   int64     // the first revision that has not been delivered, or 0 until the first bookmark
+	log    string    // the log that the revisions belong to; nodes up to version 1.2 do not name it
 	stream *exchange // nil between connections
 	lines  *bufio.Scanner
 }
@@ -123,9 +124,19 @@ func (w *Watcher) connect(ctx context.Context, node int32) (failure *Error) {
 	if w.stream, failure = w.cluster.open(streamCtx, node, req); failure != nil {
 		return failure
 	}
+	log := w.stream.response.Header.Get("Parley-Log")
+	if w.next != 0 && w.log != "" && log != "" && log != w.log { // The cluster's data has been replaced.
+		w.disconnect()
+		return historyGone()
+	}
+	w.log = cmp.Or(log, w.log)
 	w.lines = bufio.NewScanner(w.stream.response.Body)
 	w.lines.Buffer(nil, maxBodyBytes)
 	return nil
+}
+
+func historyGone() *Error {
+	return &Error{Status: http.StatusGone, Type: "compacted", cause: ErrCompacted}
 }
 
 func (w *Watcher) disconnect() {
@@ -157,7 +168,7 @@ func (w *Watcher) read(ctx context.Context) ([]Event, *Error) {
 	case name == "closing":
 		return nil, stream.fail(errors.New("the node is stopping"))
 	case name == "lagged":
-		return nil, &Error{Status: http.StatusGone, Type: "compacted", cause: ErrCompacted}
+		return nil, historyGone()
 	case json.Unmarshal([]byte(data), &message) != nil:
 		return nil, stream.fail(errNotParley)
 	case message.Revision < w.next:

@@ -54,6 +54,23 @@ func TestWatchResumesWithoutGapOrRepetition(t *testing.T) {
 	equal(t, starts.String(), "[][5][6][7]")
 }
 
+func TestWatchEndsAtAnotherLog(t *testing.T) {
+	t.Parallel()
+	ofLog := func(log, event string) http.HandlerFunc {
+		return func(w http.ResponseWriter, r *http.Request) {
+			w.Header().Set("Parley-Log", log)
+			stream(false, event)(w, r)
+		}
+	}
+	node := serve(t, inTurn(ofLog("former", bookmark(1)), stream(false, change(2, "put")), ofLog("new", change(9, "put"))))
+	watcher, err := connect(t, node).Watch(ctx, "", 0)
+	is(t, err, nil)
+	_, err = watcher.Next(within(t, 30*time.Second))
+	is(t, err, nil)
+	_, err = watcher.Next(within(t, 30*time.Second))
+	is(t, err, ErrCompacted)
+}
+
 func TestWatchLeavesANodeThatGoesSilent(t *testing.T) {
 	t.Parallel()
 	silent := serve(t, inTurn(stream(true, bookmark(1)), hang))

@@ -1,6 +1,6 @@
 "use strict";
 const { randomUUID } = require("./builtins.js").crypto;
-const { aborted, hasCode, messageOf } = require("./errors.js");
+const { ParleyError, aborted, hasCode, messageOf } = require("./errors.js");
 const { childOf, sleep } = require("./signals.js");
 
 /** A node that has lost its majority still serves a watch, so it is probed before the poll's time is up. */
@@ -130,22 +130,30 @@ const watchPath = (prefix) => `/v1/watch?prefix=${encode("a prefix", prefix)}`;
  * @param {AbortSignal} signal
  */
 async function* followPages(cluster, prefix, from, page, signal) {
+  let { log } = page;
   while (!signal.aborted) {
     yield page;
     // A node that lags behind the previous one must not move the watch back.
     if (BigInt(page.next) > from) from = BigInt(page.next);
-    page = await pollThroughOutages(cluster, `${watchPath(prefix)}&from=${from}`, signal);
+    // A watch that follows a listing asks for its log at once, before the cluster can be replaced.
+    const hold = log === undefined ? 0 : cluster.longPoll;
+    page = await pollThroughOutages(cluster, `${watchPath(prefix)}&from=${from}`, hold, signal);
+    log ||= page.log;
+    if (page.log && page.log !== log) {
+      const message = "the watch cannot resume, because the cluster's data has been replaced";
+      throw new ParleyError("compacted", message, { status: 410 });
+    }
   }
 }
 
-/** @type {(cluster: Cluster, path: string, signal: AbortSignal) => Promise<Record<string, any>>} */
-async function pollThroughOutages(cluster, path, signal) {
+/** @type {(cluster: Cluster, path: string, hold: number, signal: AbortSignal) => Promise<Record<string, any>>} */
+async function pollThroughOutages(cluster, path, hold, signal) {
   for (let hasWarned = false; ;) {
     const began = performance.now();
     try {
-      const page = await poll(cluster, path, cluster.longPoll, signal);
+      const page = await poll(cluster, path, hold, signal);
       // This prevents a busy loop behind a proxy that answers a long poll at once.
-      if (page.events.length === 0) await sleep(began + POLL_SPACING - performance.now(), signal);
+      if (hold > 0 && page.events.length === 0) await sleep(began + POLL_SPACING - performance.now(), signal);
       return page;
     } catch (error) {
       // The access file may be in the middle of being replaced.
@@ -160,7 +168,9 @@ async function pollThroughOutages(cluster, path, signal) {
 /** @type {(cluster: Cluster, path: string, hold: number, signal?: AbortSignal) => Promise<Record<string, any>>} */
 async function poll(cluster, path, hold, signal) {
   const request = { method: "GET", path: `${path}&wait=${hold}ms`, headers: { Accept: "application/json" } };
-  return (await cluster.send({ ...request, hold, quiet: Math.min(hold, WATCH_QUIET), signal })).json("events", "next");
+  const reply = await cluster.send({ ...request, hold, quiet: Math.min(hold, WATCH_QUIET), signal });
+  // Nodes up to version 1.2 do not name their log.
+  return { ...reply.json("events", "next"), log: reply.headers["parley-log"] ?? "" };
 }
 
 /** @param {api.WriteOptions} options */

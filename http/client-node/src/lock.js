@@ -114,6 +114,7 @@ async function acquire(cluster, name, { wait = 0, ttl }, signal, kind = LOCK) {
 /** @implements {api.Lock} */
 class Lock {
   #ending = new AbortController();
+  #released = new AbortController();
   #lease;
   #safeUntil = 0;
   /** @type {NodeJS.Timeout | undefined} */
@@ -142,8 +143,21 @@ class Lock {
   }
 
   release() {
+    this.#released.abort();
     this.#end("lock-released", "was released");
     return (this.#revocation ??= this.#lease.revoke());
+  }
+
+  /**
+   * Renews the lease of a lost lock one more time, as soon as a node responds. The cluster may have kept the lease
+   * through an outage. The holder then has one TTL to stop its work, and cannot block a successor for longer.
+   *
+   * @param {Lock} lock
+   */
+  static async renewOnceMore(lock) {
+    const { signal } = lock.#released;
+    const isOutage = (/** @type {unknown} */ error) => hasCode(error, "unavailable");
+    while (await lock.#lease.renew(signal, lock.fence).then(() => false, isOutage)) await sleep(RETRY_DELAY, signal);
   }
 
   /** @param {number} renewedAt */
@@ -177,4 +191,4 @@ class Lock {
   }
 }
 
-module.exports = { ELECTION, LEASE_ENDED, Lease, acquire, checkTtl };
+module.exports = { ELECTION, LEASE_ENDED, Lease, Lock, acquire, checkTtl };

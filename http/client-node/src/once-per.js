@@ -9,13 +9,18 @@ const { singleton } = require("./singleton.js");
 
 const READ_INTERVAL_MIN = 250;
 const READ_INTERVAL_MAX = 60_000;
+const RESULT_TIMEOUT = 5000;
 
-/** @import { Term } from "../index.js" */
+/**
+ * @import { Term } from "../index.js"
+ * @typedef {Record<string, any>} Run the content of the job's key
+ */
 
 /**
  * The leader of an election claims a period before it runs the job, by raising the `start` in the key
  * `once-per/<name>` with a compare-and-swap. Because `start` only grows, no clock or pause can make a period run twice.
  * The time comes from the node, so that an instance with a wrong clock cannot claim a period of the distant future.
+ * The key also holds the result and the next due time, from which the nodes tell whether the job is healthy.
  *
  * @param {import("./cluster.js").Cluster} cluster
  * @param {string} name
@@ -31,69 +36,125 @@ function oncePer(cluster, name, period, job, ttl) {
   const key = `once-per/${name}`;
   // Identifies this instance's next run, so that a read can settle a claim whose outcome is unknown.
   let claim = randomUUID();
-  let hasWarned = false;
+  let isSuspended = false;
+  /** @type {AbortSignal} */
+  let closed;
 
   /** @param {AbortSignal} signal */
   const read = (signal) => cluster.send({ method: "GET", ...locate(key), accepts: 404, signal });
 
-  /** Returns the time until the next read. */
+  /** Returns the time until the next read, or undefined if the instance must resign. */
   async function runIfDue(/** @type {Term} */ term) {
     const reply = await read(term.signal);
     const now = Date.parse(reply.headers.date ?? "");
     if (Number.isNaN(now)) throw new Error("the node's response has no Date header");
     const start = now - (now % period);
-    const last = reply.status === 404 ? { start: -1, claim: "" } : parseObject(reply.body.toString());
+    /** @type {Run | undefined} */
+    const last = reply.status === 404 ? { start: -1 } : parseObject(reply.body.toString());
     if (!last || !Number.isInteger(last.start))
       throw new Error(`the key ${key} does not hold the record of a periodic job`);
     const lastStart = last.start * 1000;
+    const revision = reply.status === 404 ? 0n : reply.integer("etag");
+    const next = (start + period) / 1000;
+    const token = Number(term.token);
+    noteSuspension(lastStart > now + READ_INTERVAL_MAX);
     if (lastStart < start) {
-      if (await tryClaim(start, reply.status === 404 ? 0n : reply.integer("etag"), term)) await runJob(start, term);
-      return 0;
+      const previous = ["running", "failed"].includes(last.state) ? "failed" : undefined;
+      const instance = cluster.settings.name;
+      const run = { start: start / 1000, instance, claim, term: token, state: "running", previous, next };
+      const claimed = await tryWrite(run, revision, term);
+      return claimed ? runJob(run, claimed, term) : 0;
     }
     if (lastStart === start && last.claim === claim) {
-      await runJob(start, term);
+      if (last.term === token) return runJob(last, revision, term);
+      // A node considers a run dead if its term has ended.
+      await tryWrite({ ...last, term: token }, revision, term);
       return 0;
     }
-    if (lastStart > now + READ_INTERVAL_MAX && !hasWarned) {
-      hasWarned = true;
-      cluster.warn(`the key ${key} records a run in the future, and the job will not run before then`);
-    }
+    // If the period has been made longer, the job would count as overdue.
+    if (last.state === "done" && last.next < next) await tryWrite({ ...last, next }, revision, term);
     // The header has whole seconds, so the node's time may be up to a second later.
     return Math.max(Math.min(start + period - now - 1000, READ_INTERVAL_MAX), READ_INTERVAL_MIN);
   }
 
-  /** @type {(start: number, ifRevision: bigint, term: Term) => Promise<boolean>} */
-  async function tryClaim(start, ifRevision, term) {
-    const record = JSON.stringify({ start: start / 1000, instance: cluster.settings.name, claim });
+  /** @param {boolean} isInFuture */
+  function noteSuspension(isInFuture) {
+    if (isInFuture && !isSuspended) {
+      const remedy = `correct the nodes' clocks, and then delete the key ${key}`;
+      cluster.warn(`the job ${name} is suspended, because its last run lies in the future; ${remedy}`);
+    }
+    isSuspended = isInFuture;
+  }
+
+  /**
+   * Returns the key's new revision, or undefined if the key must be read again.
+   *
+   * @type {(run: Run, ifRevision: bigint, term: Term) => Promise<bigint | undefined>}
+   */
+  async function tryWrite(run, ifRevision, term) {
     try {
-      await new Keys(cluster).put(key, record, { ifRevision, lock: term, signal: term.signal });
-      return true;
+      return await new Keys(cluster).put(key, JSON.stringify(run), { ifRevision, lock: term, signal: term.signal });
     } catch (error) {
       const isInDoubt = error instanceof ParleyError && error.outcome === "unknown";
-      if (isInDoubt || hasCode(error, "precondition-failed")) return false;
+      if (isInDoubt || hasCode(error, "precondition-failed")) return undefined;
       throw error;
     }
   }
 
-  /** @type {(start: number, term: Term) => Promise<void>} */
-  async function runJob(start, term) {
-    if (!term.held) return;
+  /** @type {(run: Run, revision: bigint, term: Term) => Promise<0 | undefined>} */
+  async function runJob(run, revision, term) {
+    if (!term.held) return undefined;
     claim = randomUUID();
+    let state = "done";
     try {
-      await job(new Date(start), term);
+      await job(new Date(run.start * 1000), term);
     } catch (error) {
+      state = "failed";
       cluster.warn(`the job ${name} has failed: ${messageOf(error)}`);
+    }
+    await recordResult({ ...run, state }, revision);
+    // After a failure the instance resigns, because the job may succeed on another one.
+    return state === "done" ? 0 : undefined;
+  }
+
+  /**
+   * Needs no fence: the write fails if the key has changed since the claim, and a result outlives its term.
+   *
+   * @type {(run: Run, revision: bigint) => Promise<void>}
+   */
+  async function recordResult(run, revision) {
+    const { path, headers: pathHeaders } = locate(key);
+    const headers = { ...pathHeaders, "Content-Type": "application/json", "If-Match": `"${revision}"` };
+    for (;;) {
+      try {
+        await cluster.send({ method: "PUT", path, headers, body: JSON.stringify(run), timeout: RESULT_TIMEOUT });
+        return;
+      } catch (error) {
+        if (hasCode(error, "precondition-failed")) return;
+        if (!hasCode(error, "unavailable") || !(await sleep(READ_INTERVAL_MIN, closed)))
+          return cluster.warn(`the job ${name} could not record its result: ${messageOf(error)}`);
+      }
     }
   }
 
   /** @param {Term} term */
   async function lead(term) {
-    while (!term.signal.aborted) await sleep(await runIfDue(term), term.signal);
+    for (;;) {
+      const pause = await runIfDue(term);
+      if (pause === undefined || !(await sleep(pause, term.signal))) return;
+    }
   }
 
   const leader = singleton(cluster, name, lead, ttl);
-  // An instance that may not read the key must not keep the others from leading.
-  return { ...leader, step: (task) => read(task.signal).then(() => leader.step(task)) };
+  return {
+    ...leader,
+    async step(task) {
+      closed = task.signal;
+      // An instance that may not read the key must not keep the others from leading.
+      await read(task.signal);
+      await leader.step(task);
+    },
+  };
 }
 
 module.exports = { oncePer };

@@ -1,6 +1,6 @@
 "use strict";
 const { hasCode, messageOf } = require("./errors.js");
-const { ELECTION, acquire, checkTtl } = require("./lock.js");
+const { ELECTION, Lock, acquire, checkTtl } = require("./lock.js");
 const { checkFunction, checkName } = require("./settings.js");
 const { childOf, sleep } = require("./signals.js");
 const { RETRY_DELAY_MAX, retryDelay } = require("./task.js");
@@ -22,7 +22,7 @@ const { RETRY_DELAY_MAX, retryDelay } = require("./task.js");
  */
 function singleton(cluster, name, run, ttl) {
   checkFunction("a singleton", run);
-  /** @type {api.Term | undefined} */
+  /** @type {Lock | undefined} */
   let leadership;
   let crashes = 0;
 
@@ -35,6 +35,7 @@ function singleton(cluster, name, run, ttl) {
       return campaign(Infinity);
     });
     task.succeeded();
+    followLoss(leadership, task);
     const stop = childOf(leadership.signal, task.signal);
     const began = performance.now();
     try {
@@ -53,6 +54,15 @@ function singleton(cluster, name, run, ttl) {
 
   const subject = `the singleton ${checkName("a singleton's name", name)}`;
   return { subject, step, release: () => leadership?.release(), grace: checkTtl(ttl) };
+}
+
+/** @type {(term: Lock, task: Task) => void} */
+function followLoss(term, task) {
+  term.signal.addEventListener("abort", () => {
+    if (!hasCode(term.signal.reason, "lock-lost")) return;
+    task.warn(`has lost its term: ${messageOf(term.signal.reason)}`);
+    void Lock.renewOnceMore(term);
+  });
 }
 
 /** @type {(term: api.Term, signal: AbortSignal) => api.Term} */

@@ -2,13 +2,13 @@
 // What the conformance suite cannot provoke on a real cluster.
 const assert = require("node:assert/strict");
 const { once } = require("node:events");
-const { describe, it } = require("node:test");
 const { clientOf, eventually, fakeNode, problem } = require("./fake-node.js");
+const { describe, it } = require("./harness.js");
 
 const granted = () => ({ body: { id: "9", token: 7 } });
 const count = (node, method) => node.requests.filter((request) => request.method === method).length;
 
-describe("coordination", { concurrency: true }, () => {
+describe("coordination", () => {
   it("a change carries exact numbers and its options, and reports pending nodes", async (t) => {
     const node = await fakeNode(t, () => ({
       status: 202,
@@ -88,11 +88,13 @@ describe("coordination", { concurrency: true }, () => {
     it(`a claim without a response ${isOwn ? "runs the job if it" : "skips the job if another"} was stored`, async (t) => {
       let record;
       let reads = 0;
-      const node = await fakeNode(t, ({ method, url, body }) => {
+      const fences = {};
+      const node = await fakeNode(t, ({ method, url, headers, body }) => {
         if (!url.startsWith("/v1/kv/")) return granted();
         if (method === "PUT") {
           record = { ...JSON.parse(body), ...(!isOwn && { claim: "another" }) };
-          return "reset";
+          fences[record.state] = headers["parley-fence"];
+          return record.state === "running" ? "reset" : granted();
         }
         if (record) reads++;
         return {
@@ -108,6 +110,7 @@ describe("coordination", { concurrency: true }, () => {
       await eventually(() => reads >= 3);
       await task.close();
       assert.deepEqual(runs, isOwn ? [new Date("2015-01-01T10:00Z")] : []);
+      assert.deepEqual(fences, { running: "election/report:7", ...(isOwn && { done: undefined }) });
     });
   }
 });

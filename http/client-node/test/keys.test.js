@@ -3,9 +3,9 @@ const assert = require("node:assert/strict");
 const { execFileSync } = require("node:child_process");
 const { getEventListeners } = require("node:events");
 const fs = require("node:fs");
-const { describe, it } = require("node:test");
 const { inspect } = require("node:util");
 const { clientOf, eventually, fakeNode, problem, sleep, temporaryFile } = require("./fake-node.js");
+const { describe, it } = require("./harness.js");
 
 const BIG = 2n ** 63n - 1n;
 const written = () => ({ headers: { "parley-revision": `${BIG}` } });
@@ -16,7 +16,7 @@ async function collect(iterable, count = Infinity) {
   return items;
 }
 
-describe("requests", { concurrency: true }, () => {
+describe("requests", () => {
   it("repeat a write with one idempotency key, and stay with the node that served", async (t) => {
     const nodes = await Promise.all(
       [() => "reset", () => problem(503, "no-leader"), written].map((handle) => fakeNode(t, handle)),
@@ -129,7 +129,7 @@ describe("requests", { concurrency: true }, () => {
   });
 });
 
-describe("keys", { concurrency: true }, () => {
+describe("keys", () => {
   it("arrive as they are, with their conditions", async (t) => {
     const node = await fakeNode(t, written);
     const { keys } = clientOf(t, [node]);
@@ -162,7 +162,7 @@ describe("keys", { concurrency: true }, () => {
   });
 });
 
-describe("a watch", { concurrency: true }, () => {
+describe("a watch", () => {
   const page = (revision, ...events) => ({ body: { revision, events, next: revision + 1 } });
 
   it("resumes without a gap or a repetition after an outage and on a lagging node", async (t) => {
@@ -184,6 +184,17 @@ describe("a watch", { concurrency: true }, () => {
       node.requests.map(({ query }) => query.get("from")),
       [null, "6", "7", "7", "7"],
     );
+  });
+
+  it("ends at another log, but not at a node that names none", async (t) => {
+    const replies = [
+      { ...page(5), headers: { "Parley-Log": "former" } },
+      page(6, { type: "delete", key: "k" }),
+      { ...page(9, { type: "delete", key: "k" }), headers: { "Parley-Log": "new" } },
+    ];
+    const node = await fakeNode(t, () => replies.shift());
+    await assert.rejects(collect(await clientOf(t, [node]).keys.watch("k"), 2), { code: "compacted" });
+    assert.equal(replies.length, 0);
   });
 
   it("outlasts the client's timeout during an outage", async (t) => {

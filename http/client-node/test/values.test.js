@@ -1,10 +1,10 @@
 "use strict";
 const assert = require("node:assert/strict");
-const { it } = require("node:test");
 const { Instance } = require("../src/instance.js");
 const { parseObject } = require("../src/json.js");
 const { resolveSettings } = require("../src/settings.js");
 const { nest, reasonFor } = require("../src/values.js");
+const { it } = require("./harness.js");
 
 it("only integers that a number would round become bigints", () => {
   const text = '{"a":[-9007199254740993,9007199254740991],"b":"\\"12345678901234567890","c":0.12345678901234567890}';

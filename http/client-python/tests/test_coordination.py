@@ -1,5 +1,6 @@
 """What the conformance suite cannot provoke on a real cluster."""
 
+import asyncio
 import json
 import math
 import queue
@@ -87,14 +88,47 @@ def test_a_claim_without_a_response_runs_the_job_only_if_it_was_stored(node, cli
             return LockService()(request)
         if request.method == "PUT":
             record.update(json.loads(request.body) | ({} if is_own else {"claim": "another"}))
-            return DROP
+            fences.add((record["state"], request.headers.get("Parley-Fence") or None))
+            return DROP if record["state"] == "running" else (200, {}, {"revision": 6})
         reads.append(bool(record))
         return 200 if record else 404, {"ETag": '"5"', "Date": "Thu, 01 Jan 2015 10:59:59 GMT"}, record
 
-    node.respond, record, reads, runs = respond, {}, [], []
+    node.respond, record, reads, runs, fences = respond, {}, [], [], set()
     client.once_per("report", 3600, lambda start, _: runs.append(start.isoformat()))
     eventually(lambda: sum(reads) >= 3)
     assert runs == ["2015-01-01T10:00:00+00:00"] * is_own
+    assert sorted(fences) == [("done", None)] * is_own + [("running", "election/report:7")]
+
+
+@pytest.mark.parametrize("options", [{}, {"timeout": 0.01}])
+def test_an_async_singleton_has_only_its_own_timeout_and_keeps_its_term_to_the_end(node, client, monkeypatch, options):
+    default = parley._asyncio._Default(0.01)
+    monkeypatch.setattr(parley._asyncio, "_CALLBACK_TIMEOUT", default)
+    monkeypatch.setattr(parley.on_loop, "__defaults__", (default,))
+
+    async def index(term):
+        try:
+            await asyncio.sleep(300 if options else 0.2)
+            events.append("finished")
+        finally:
+            await asyncio.sleep(0.2)
+            events.append(term.held)
+
+    async def main():
+        work = parley.on_loop(index, **options)
+        await asyncio.to_thread(client.singleton, "indexer", work, ttl=300)
+        await asyncio.to_thread(eventually, lambda: count(node, "DELETE"))
+        await asyncio.to_thread(client.close)
+
+    node.respond, events = LockService(), []
+    asyncio.run(main())
+    assert set(events) == ({True} if options else {"finished", True})
+
+
+def test_a_function_that_closes_its_own_task_and_goes_on_loses_its_term(node, client):
+    node.respond, tasks = LockService(), queue.Queue()
+    tasks.put(client.singleton("indexer", lambda _: tasks.get().close() or node.stopped.wait(), ttl=3))
+    eventually(lambda: count(node, "DELETE") == 1)
 
 
 def test_a_function_can_close_its_own_task(node, client):

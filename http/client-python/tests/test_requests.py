@@ -120,6 +120,17 @@ def test_a_watch_resumes_where_it_was_and_can_be_closed(node, client):
     assert starts[:5] == ["", "5", "5", "7", "7"]
 
 
+def test_a_watch_ends_at_another_log(node, client):
+    former, new = (200, {"Parley-Log": "former"}, changes(4)[2]), (200, {"Parley-Log": "new"}, changes(9, "b")[2])
+    node.script(former, changes(5, "a"), new)
+    watch = client.keys.watch("", start=5)
+    assert next(watch).key == "a"
+    assert node.requests[0].path.endswith("wait=0s")
+    with pytest.raises(parley.ParleyError) as raised:
+        next(watch)
+    assert raised.value.type == "compacted"
+
+
 def test_a_watch_leaves_a_node_that_is_cut_off(node, other):
     node.respond = lambda request: problem(503, "no-quorum") if request.path == "/readyz" else changes(4)
     other.script(changes(5, "a"))

@@ -25,12 +25,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 
 /** Lets the conformance suite drive the Java client. ../README.md describes the protocol. */
@@ -137,23 +139,36 @@ public final class ConformanceAdapter {
     private Registration start(JsonNode request) {
         String name = request.path("name").asText();
         String service = request.path("service").asText();
+        String style = request.path("style").asText();
         return switch (request.path("op").asText()) {
-            case "singleton" -> withTtl(request).singleton(name, this::serve);
-            case "once-per" -> withTtl(request)
-                    .oncePer(name, seconds(request, "period"), (start, term) -> OUT.println(event("ran").put("period", start.toEpochMilli())));
+            case "singleton" -> withTtl(request).singleton(name, term -> serve(term, style));
+            case "once-per" -> withTtl(request).oncePer(name, seconds(request, "period"), (start, term) -> runJob(start, style));
             case "register" -> withTtl(request).register(service, request.path("address").asText());
             case "instances" -> parley.instances(service, addresses -> OUT.println(event("instances").putPOJO("addresses", addresses)));
             default -> throw new IllegalArgumentException("unknown operation in " + request);
         };
     }
 
-    private void serve(HeldLock term) throws InterruptedException {
+    private void runJob(Instant start, String style) {
+        OUT.println(event("ran").put("period", start.toEpochMilli()));
+        if (style.equals("failing")) {
+            throw new IllegalStateException("the disk is full");
+        }
+        while (style.equals("long") && !Thread.currentThread().isInterrupted()) {
+            LockSupport.park();
+        }
+    }
+
+    private void serve(HeldLock term, String style) throws InterruptedException {
         terms.put(term.token(), term);
         OUT.println(event("term-began").put("token", term.token()));
         try {
             Thread.sleep(Long.MAX_VALUE);
         } finally {
             OUT.println(event("term-ended").put("token", term.token()));
+            if (style.equals("stubborn")) {
+                new Semaphore(0).acquireUninterruptibly();
+            }
         }
     }
 

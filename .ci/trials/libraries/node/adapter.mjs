@@ -40,11 +40,12 @@ async function forward(watch) {
   for await (const { type, key, value = null, revision } of watch) emit({ event: "key", type, key, value, revision });
 }
 
-async function lead(term) {
+async function lead(term, style) {
   terms.set(Number(term.token), term);
   emit({ event: "term-began", token: term.token });
   await once(term.signal, "abort");
   emit({ event: "term-ended", token: term.token });
+  if (style === "stubborn") await new Promise(() => {});
 }
 
 const operations = {
@@ -103,11 +104,15 @@ const operations = {
     return parley.config.setClusterWide(values, { ...options, delete: deletions });
   },
   "get-config": async ({ path }) => (await parley.config.get(path)) ?? { value: null, revision: 0 },
-  async singleton({ op, name, ttl }) {
-    tasks[op] = await parley.singleton(name, lead, { ttl: milliseconds(ttl) });
+  async singleton({ op, name, ttl, style }) {
+    tasks[op] = await parley.singleton(name, (term) => lead(term, style), { ttl: milliseconds(ttl) });
   },
-  async "once-per"({ op, name, period, ttl }) {
-    const job = (start) => emit({ event: "ran", period: start.getTime() });
+  async "once-per"({ op, name, period, ttl, style }) {
+    const job = async (start, term) => {
+      emit({ event: "ran", period: start.getTime() });
+      if (style === "failing") throw new Error("the disk is full");
+      if (style === "long") await once(term.signal, "abort");
+    };
     tasks[op] = await parley.oncePer(name, milliseconds(period), job, { ttl: milliseconds(ttl) });
   },
   async register({ op, service, address, ttl }) {

@@ -127,18 +127,24 @@ class Adapter:
     def get_config(self, path: str) -> Json:
         return vars(self.client.config.get(path) or parley.ConfigEntry(None, 0))
 
-    def singleton(self, name: str, ttl: float) -> None:
+    def singleton(self, name: str, ttl: float, style: str = "") -> None:
         def lead(term: parley.Term) -> None:
             self.terms[term.token] = term
             emit(event="term-began", token=term.token)
             term.stopping.wait()
             emit(event="term-ended", token=term.token)
+            if style == "stubborn":
+                threading.Event().wait()
 
         self.tasks["singleton"] = self.client.singleton(name, lead, ttl=ttl)
 
-    def once_per(self, name: str, period: float, ttl: float) -> None:
-        def job(start: datetime, _: parley.Term) -> None:
+    def once_per(self, name: str, period: float, ttl: float, style: str = "") -> None:
+        def job(start: datetime, term: parley.Term) -> None:
             emit(event="ran", period=int(start.timestamp()) * 1000)
+            if style == "failing":
+                raise OSError("the disk is full")
+            if style == "long":
+                term.stopping.wait()
 
         self.tasks["once-per"] = self.client.once_per(name, period, job, ttl=ttl)
 

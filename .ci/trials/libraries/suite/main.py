@@ -20,6 +20,7 @@ from cases import CASES
 from cluster import Cluster
 from coordination_cases import COORDINATION_CASES
 from ending_cases import ending_cases
+from job_cases import JOB_CASES, PREVIOUS_RELEASE, SLOW_JOB_CASES, mixed_fleet
 from server_cases import server_cases
 from shared_cases import EVENTS, Parts
 from trial import Trial
@@ -34,7 +35,7 @@ ENDINGS_AT_ONCE = 20
 Case = Callable[[Trial], Parts | None]
 
 
-def install(library: str, work: Path, release: str) -> bool:
+def install(library: str, work: Path, release: str, has_all_calls: bool = False) -> bool:
     scripts = Path(".ci/trials/libraries", library)
     package, installed = work / library / "package", work / library / "installed"
     package.mkdir(parents=True)
@@ -44,7 +45,7 @@ def install(library: str, work: Path, release: str) -> bool:
     for command in ([*builder, str(package)], [str(scripts / "install"), str(package), str(installed)]):
         done = subprocess.run(
             command,
-            env=os.environ | {"RELEASE": release},
+            env=os.environ | {"RELEASE": "" if has_all_calls else release},
             stdin=subprocess.DEVNULL,
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
@@ -144,7 +145,12 @@ def run_suite(libraries: list[str], only: str, exhaustive: bool, release: str, w
         # A case cannot attach this itself, because a new schema aborts the changes that other cases are making.
         cluster.call("PUT", "/v1/config-schemas/limits/", {"type": "integer"})
         print(f"the libraries and the cluster are ready after {time.monotonic() - began:.0f} s")
-        selected = select([succession] if only == succession.__name__ else CASES + COORDINATION_CASES)
+        selected = select([succession] if only == succession.__name__ else CASES + COORDINATION_CASES + JOB_CASES)
+        if exhaustive:
+            mixed = select([mixed_fleet])
+            for run in mixed:
+                install(run.trial.library, work / "previous", PREVIOUS_RELEASE, has_all_calls=True)
+            selected += mixed + select(SLOW_JOB_CASES)
         while any(run.passed is None for run in selected):
             advance(selected, CASES_AT_ONCE)
         advance(select_generated(lambda library: ending_cases(library, exhaustive or bool(release), bool(release))), ENDINGS_AT_ONCE)
@@ -173,7 +179,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(prog=".ci/trials/libraries/try")
     parser.add_argument("--only", default="", metavar="REGEX", help="run only the cases whose names match")
     parser.add_argument("--benchmark", action="store_const", dest="only", const=succession.__name__, help="time a singleton's successor")
-    parser.add_argument("--all", action="store_true", help="add the whole table of endings, and real servers")
+    parser.add_argument("--all", action="store_true", help="add the whole table of endings, the slow cases of jobs, and real servers")
     parser.add_argument("--release", default="", metavar="COMMIT", help="try only crashing values, with the libraries of this release")
     parser.add_argument("libraries", nargs="*", metavar="|".join(LIBRARIES))
     arguments = parser.parse_args()

@@ -47,6 +47,8 @@ class Watch:
         self._pending: deque[Change] = deque()
         self._closed = False
         self._next = start or 0
+        self._log: str | None = None
+        """The log that the revisions belong to. It is empty with nodes up to version 1.2, which do not name it."""
         if start is None:
             self._poll("&wait=0s", 0)
 
@@ -58,8 +60,10 @@ class Watch:
             while not self._has_ended():
                 if self._pending:
                     return self._pending.popleft()
-                self._poll(f"&from={self._next}&wait={_WATCH_WAIT}s", _WATCH_WAIT)
-                if not self._pending and len(self._cluster.nodes) > 1:
+                # The first poll returns at once, so that the watch knows its log before the cluster can be replaced.
+                hold = 0 if self._log is None else _WATCH_WAIT
+                self._poll(f"&from={self._next}&wait={hold}s", hold)
+                if hold and not self._pending and len(self._cluster.nodes) > 1:
                     # A node that is cut off from the cluster still serves watches. This request moves away from it.
                     with contextlib.suppress(ParleyError):
                         self._cluster.send("GET", "/readyz", timeout=3, cancelled=self._has_ended)
@@ -75,6 +79,12 @@ class Watch:
         headers = {"Accept": "application/json"}
         reply = self._cluster.send("GET", self._target + query, headers, hold=hold, cancelled=self._has_ended)
         page = reply.json()
+        log = reply.headers.get("Parley-Log", self._log or "")
+        if self._log and log != self._log:
+            error = ParleyError("the watch cannot resume, because the cluster's data has been replaced")
+            error.status, error.type = 410, "compacted"
+            raise error
+        self._log = log
         self._pending.extend(
             Change(event["key"], base64.b64decode(event.get("value_base64", "")), page["revision"], event["type"])
             for event in page["events"]

@@ -6,10 +6,12 @@ import threading
 import time
 from collections.abc import Callable
 
-from ._errors import LockTimeoutError
+from ._asyncio import this_thread
+from ._errors import LockTimeoutError, ParleyError, UnavailableError
 from ._failover import Cluster
+from ._http import CancelledError
 from ._lock import Lock
-from ._task import RETRY_DELAY_MAX, Task, retry_delay
+from ._task import RETRY_DELAY_MAX, RETRY_DELAY_MIN, Task, retry_delay
 
 _log = logging.getLogger("parley")
 
@@ -24,11 +26,27 @@ class Term(Lock):
 
     def __init__(self, cluster: Cluster, name: str, ttl: float, wait: float, cancelled: Callable[[], bool]) -> None:
         self.stopping = threading.Event()
-        super().__init__(cluster, name, ttl, wait, self.stopping.set, cancelled)
+        super().__init__(cluster, name, ttl, wait, self._wind_down, cancelled)
 
     def release(self) -> None:
         self.stopping.set()
         super().release()
+
+    def _wind_down(self) -> None:
+        """Stops the function after a loss, and renews the lease one more time as soon as a node responds.
+
+        The cluster may have kept the lease through an outage. The function then has one TTL to return, and cannot block
+        a successor for longer.
+        """
+        self.stopping.set()
+        while lease := self._lease:
+            try:
+                self._renew(lease, self.fence, self._cluster.timeout, lambda: self._lease is None)
+                return
+            except UnavailableError:
+                time.sleep(RETRY_DELAY_MIN)
+            except (ParleyError, CancelledError):
+                return
 
     def _after_fork(self) -> None:
         super()._after_fork()
@@ -44,6 +62,7 @@ class Singleton(Task):
 
     def _step(self) -> None:
         term = self._term = self._campaign()
+        this_thread.works_under_term = True
         began = time.monotonic()
         try:
             if not self._closed.is_set():

@@ -42,14 +42,16 @@ class Task:
         _fork.notice()
         self._stop()
         if self._thread is threading.current_thread():
+            # A function that closes its own task and then goes on must not keep its term either.
+            threading.Thread(target=self.close, name=f"parley: closing {self._subject}", daemon=True).start()
             return
-        atexit.unregister(self.close)
         if thread := self._thread:
             thread.join(self._close_timeout)
             self._thread = None
             if thread.is_alive():
                 _log.warning("%s has not stopped after %.0f s", self._subject, self._close_timeout)
                 self._release()
+        atexit.unregister(self.close)
 
     def __enter__(self) -> "Task":
         return self

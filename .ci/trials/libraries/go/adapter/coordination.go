@@ -22,9 +22,9 @@ func (a *adapter) coordinate(ctx context.Context, req request) (reply object, er
 		}
 		return object{"value": value, "revision": revision}, err
 	case "singleton":
-		a.tasks[req.Op], err = a.client.Singleton(ctx, req.Name, seconds(req.TTL), a.lead)
+		a.tasks[req.Op], err = a.client.Singleton(ctx, req.Name, seconds(req.TTL), a.leader(req.Style))
 	case "once-per":
-		a.tasks[req.Op], err = a.client.OncePer(ctx, req.Name, seconds(req.Period), seconds(req.TTL), a.runJob)
+		a.tasks[req.Op], err = a.client.OncePer(ctx, req.Name, seconds(req.Period), seconds(req.TTL), a.job(req.Style))
 	case "register":
 		a.tasks[req.Op], err = a.client.Register(ctx, req.Service, req.Address, seconds(req.TTL))
 	case "instances":
@@ -63,15 +63,28 @@ func (a *adapter) change(ctx context.Context, req request) (parley.Commit, error
 	return a.client.ChangeClusterWide(ctx, values, deletions, options...)
 }
 
-func (a *adapter) lead(ctx context.Context, term *parley.Lock) error {
-	a.terms.Store(term.Token(), term)
-	a.print(object{"event": "term-began", "token": term.Token()})
-	<-ctx.Done()
-	a.print(object{"event": "term-ended", "token": term.Token()})
-	return nil
+func (a *adapter) leader(style string) func(context.Context, *parley.Lock) error {
+	return func(ctx context.Context, term *parley.Lock) error {
+		a.terms.Store(term.Token(), term)
+		a.print(object{"event": "term-began", "token": term.Token()})
+		<-ctx.Done()
+		a.print(object{"event": "term-ended", "token": term.Token()})
+		if style == "stubborn" {
+			select {}
+		}
+		return nil
+	}
 }
 
-func (a *adapter) runJob(_ context.Context, start time.Time, _ *parley.Lock) error {
-	a.print(object{"event": "ran", "period": start.UnixMilli()})
-	return nil
+func (a *adapter) job(style string) parley.Job {
+	return func(ctx context.Context, start time.Time, _ *parley.Lock) error {
+		a.print(object{"event": "ran", "period": start.UnixMilli()})
+		switch style {
+		case "failing":
+			return errors.New("the disk is full")
+		case "long":
+			<-ctx.Done()
+		}
+		return nil
+	}
 }

@@ -21,7 +21,7 @@ type object = map[string]any
 
 type request struct {
 	ID                             any
-	Op, Application, Cache         string
+	Op, Application, Cache, Style  string
 	Key, Value, Prefix, Name, Lock string
 	Path, Service, Address, What   string
 	Changes                        object
