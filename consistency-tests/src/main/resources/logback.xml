@@ -7,6 +7,8 @@
     </encoder>
   </appender>
   <logger name="org.testcontainers" level="ERROR"/>
+  <!-- DockerEngine explains a missing engine in one sentence. -->
+  <logger name="org.testcontainers.dockerclient" level="OFF"/>
   <logger name="tc" level="ERROR"/>
   <root level="WARN">
     <appender-ref ref="errors"/>

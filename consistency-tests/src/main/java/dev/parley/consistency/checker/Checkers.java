@@ -118,6 +118,10 @@ public final class Checkers {
                 "workers",
                 "owner, beats, exits; like singletons, and one job remains, no tick runs twice, no node halts",
                 WorkerChecker::new);
+        add(
+                "bystanders",
+                "put, get, renew, watched, livez; no call fails, no lock or event is lost, and nodes stay responsive",
+                BystanderChecker::new);
         add("stats", "any operations; each kind succeeded at least once", StatsChecker::new);
     }
 

@@ -2,6 +2,7 @@ package dev.parley.consistency.cli;
 
 import dev.parley.consistency.cluster.NodeBuild;
 import dev.parley.consistency.run.RepeatOptions;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -15,7 +16,8 @@ final class BuildOptions {
             names = "--jar",
             paramLabel = "FILE",
             defaultValue = NodeBuild.JAR,
-            description = "The Parley jar that runs local nodes and restores backups. Default: ${DEFAULT-VALUE}.")
+            description = "The Parley jar that runs local nodes and restores backups. Default: ${DEFAULT-VALUE},"
+                    + " or the jar of the package that contains the suite.")
     private Path jar;
 
     @Option(
@@ -41,7 +43,10 @@ final class BuildOptions {
 
     /** Returns the jar of the release, whether it exists or not. */
     Path jar() {
-        return jar;
+        // The launcher runs the suite with -jar, and a package has both jars in one directory.
+        String suite = System.getProperty("java.class.path").split(File.pathSeparator, 2)[0];
+        Path packaged = Path.of(suite).resolveSibling("parley.jar");
+        return jar.equals(Path.of(NodeBuild.JAR)) && !Files.exists(jar) && Files.exists(packaged) ? packaged : jar;
     }
 
     /**
@@ -51,7 +56,7 @@ final class BuildOptions {
      * @throws IllegalArgumentException when it does not exist
      */
     NodeBuild processes(String variant) {
-        if (!Files.isRegularFile(jar)) {
+        if (!Files.isRegularFile(jar())) {
             throw new IllegalArgumentException(
                     "the jar " + jar + " does not exist; build it, or pass another with --jar");
         }
@@ -63,7 +68,7 @@ final class BuildOptions {
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
         Optional<Path> overlay =
                 Optional.of(variant).filter(name -> !name.isEmpty()).map(this::overlay);
-        return new NodeBuild(java, jar.toAbsolutePath(), overlay, image);
+        return new NodeBuild(java, jar().toAbsolutePath(), overlay, image);
     }
 
     private Path overlay(String variant) {

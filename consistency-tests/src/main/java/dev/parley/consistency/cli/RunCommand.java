@@ -2,6 +2,7 @@ package dev.parley.consistency.cli;
 
 import dev.parley.consistency.checker.Verdict;
 import dev.parley.consistency.cluster.Cluster;
+import dev.parley.consistency.cluster.ClusterException;
 import dev.parley.consistency.fault.Faults;
 import dev.parley.consistency.run.Plan;
 import dev.parley.consistency.run.RunOutcome;
@@ -88,7 +89,11 @@ final class RunCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         Plan plan = plan();
-        runner.fallBack(spec.commandLine().getErr());
+        PrintWriter err = spec.commandLine().getErr();
+        HostCheck host = Usage.check(spec, () -> runner.prepare(faults, err));
+        host.obstacle(workload, faults).ifPresent(obstacle -> {
+            throw new ClusterException(obstacle);
+        });
         Path directory = output.directory(plan.name());
         try (Cluster cluster =
                 Usage.check(spec, () -> runner.open(directory.resolve("nodes"), faults, runner.isSecure()))) {

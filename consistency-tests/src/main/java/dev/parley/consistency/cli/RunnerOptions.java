@@ -7,6 +7,7 @@ import dev.parley.consistency.cluster.Docker;
 import dev.parley.consistency.cluster.DockerEngine;
 import dev.parley.consistency.cluster.Endpoints;
 import dev.parley.consistency.cluster.EtcdProcesses;
+import dev.parley.consistency.cluster.HostRequirement;
 import dev.parley.consistency.cluster.LocalProcesses;
 import dev.parley.consistency.cluster.NodeBuild;
 import dev.parley.consistency.cluster.WithNonVoters;
@@ -17,6 +18,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -118,24 +120,47 @@ final class RunnerOptions {
         return !usesProcesses() && zookeeper.equals("embedded") && nodes > 1;
     }
 
-    /** Changes to local processes, and says so, when containers are asked for and no Docker engine answers. */
-    void fallBack(PrintWriter out) {
-        if (runner.equals("docker") && etcd.isEmpty() && endpoints.isEmpty() && !DockerEngine.answers()) {
-            out.println(
-                    "Docker is not available, so the nodes run as local processes, which support fewer" + " faults.");
-            out.flush();
-            runner = "process";
-        }
+    private boolean usesContainers() {
+        return endpoints.isEmpty() && !usesProcesses();
     }
 
     /**
-     * Starts the cluster, or names the one that runs.
+     * Checks the options, the Docker engine and the image before anything starts. Without an engine, this method changes to local
+     * processes if they suffice, and says so.
      *
-     * @param directory for the data of the nodes
      * @param faults names of the faults that must be possible
-     * @throws IllegalArgumentException when the options contradict each other
+     * @return the check for what individual runs need from this machine
+     * @throws IllegalArgumentException if the options contradict each other, or need an engine that is not available
      */
-    Cluster open(Path directory, List<String> faults, boolean secured) {
+    HostCheck prepare(List<String> faults, PrintWriter out) {
+        validate();
+        Optional<String> containerFault = Faults.single(faults).stream()
+                .filter(fault -> Faults.needContainers(List.of(fault)))
+                .findFirst();
+        if (usesContainers()) {
+            Optional<String> problem = DockerEngine.connectionProblem();
+            if (problem.isEmpty()) {
+                DockerEngine.require(builds.containers(variant).image());
+            } else if (containerFault.isPresent() || secure || hasNonVoters() || hasExternalZooKeeper()) {
+                throw new IllegalArgumentException("this run needs containers, but " + problem.get());
+            } else {
+                out.println(
+                        "The nodes run as local processes, which support fewer faults, because " + problem.get() + ".");
+                out.flush();
+                runner = "process";
+            }
+        } else if (containerFault.isPresent()) {
+            throw new IllegalArgumentException(
+                    "local processes do not support the fault " + containerFault.get() + ", which needs containers");
+        }
+        return new HostCheck(usesContainers(), HostRequirement::isMet);
+    }
+
+    private boolean hasExternalZooKeeper() {
+        return zookeeper.equals("external");
+    }
+
+    private void validate() {
         if (nonVoters < 0 || nonVoters > NON_VOTERS_MAX) {
             throw new IllegalArgumentException("--non-voters must be between 0 and " + NON_VOTERS_MAX);
         }
@@ -143,17 +168,12 @@ final class RunnerOptions {
             throw new IllegalArgumentException(
                     "--non-voters needs --runner docker and 3 or 5 nodes, and cannot be used with --endpoints");
         }
-        Cluster founders = openFounders(directory, faults, secured);
-        return hasNonVoters() ? new WithNonVoters(founders, nonVoters) : founders;
-    }
-
-    private Cluster openFounders(Path directory, List<String> faults, boolean secured) {
-        if (secured && (!endpoints.isEmpty() || usesProcesses() || !zookeeper.equals("embedded"))) {
+        if (secure && (!endpoints.isEmpty() || usesProcesses() || !zookeeper.equals("embedded"))) {
             throw new IllegalArgumentException(
                     "--secure needs --runner docker and --zookeeper embedded, and cannot be used with --endpoints");
         }
         if (!endpoints.isEmpty()) {
-            return new Endpoints(endpoints);
+            return;
         }
         if (!Set.of(1, 3, 5).contains(nodes)) {
             throw new IllegalArgumentException("--nodes must be 1, 3 or 5");
@@ -161,35 +181,47 @@ final class RunnerOptions {
         if (!Set.of("embedded", "external").contains(zookeeper)) {
             throw new IllegalArgumentException("--zookeeper must be embedded or external, not " + zookeeper);
         }
-        boolean external = zookeeper.equals("external");
-        if (external && usesProcesses()) {
+        if (hasExternalZooKeeper() && usesProcesses()) {
             throw new IllegalArgumentException("--zookeeper external needs --runner docker");
+        }
+        if (!usesProcesses() && !runner.equals("docker")) {
+            throw new IllegalArgumentException("--runner must be docker or process, not " + runner);
+        }
+    }
+
+    /**
+     * Starts the cluster, or names the one that runs. Call {@link #prepare} first.
+     *
+     * @param directory for the data of the nodes
+     * @param faults names of the faults that must be possible
+     * @throws IllegalArgumentException when the build does not exist
+     */
+    Cluster open(Path directory, List<String> faults, boolean secured) {
+        if (!endpoints.isEmpty()) {
+            return new Endpoints(endpoints);
         }
         if (!etcd.isEmpty()) {
             return new EtcdProcesses(Path.of(etcd), nodes, directory);
         }
         Map<String, String> settings = Faults.settings(faults);
         boolean diskDelays = Faults.need(Ability.DISK_DELAYS, faults);
-        return switch (runner) {
-            case "process" -> new LocalProcesses(builds.processes(variant), nodes, directory, settings, diskDelays);
-            case "docker" -> {
-                NodeBuild build = builds.containers(variant);
-                List<String> single = Faults.single(faults);
-                yield new Docker(
-                        new Docker.Kind(
-                                build.image(),
-                                nodes,
-                                external ? 3 : 0,
-                                settings,
-                                single.contains("clock"),
-                                single.contains("disk-full"),
-                                secured,
-                                build.overlay(),
-                                diskDelays),
-                        directory);
-            }
-            default -> throw new IllegalArgumentException("--runner must be docker or process, not " + runner);
-        };
+        if (usesProcesses()) {
+            return new LocalProcesses(builds.processes(variant), nodes, directory, settings, diskDelays);
+        }
+        NodeBuild build = builds.containers(variant);
+        var kind = new Docker.Kind(
+                build.image(),
+                nodes,
+                hasExternalZooKeeper() ? 3 : 0,
+                settings,
+                Faults.need(Ability.CLOCK, faults),
+                Faults.need(Ability.SMALL_DISK, faults),
+                secured,
+                build.overlay(),
+                diskDelays);
+        Cluster founders =
+                Faults.needDataDirectories(faults) ? new Docker(kind, directory) : Docker.withVolumes(kind, directory);
+        return hasNonVoters() ? new WithNonVoters(founders, nonVoters) : founders;
     }
 
     /** Returns the options that describe the same cluster again. */
@@ -200,7 +232,7 @@ final class RunnerOptions {
         String cluster = endpoints.isEmpty()
                 ? " --runner " + runner + " --nodes " + nodes
                         + RepeatOptions.unlessDefault("--non-voters", nonVoters, 0)
-                        + (zookeeper.equals("external") ? " --zookeeper external" : "")
+                        + (hasExternalZooKeeper() ? " --zookeeper external" : "")
                         + (secured ? " --secure" : "") + (variant.isEmpty() ? "" : " --variant " + variant)
                 : " --endpoints "
                         + String.join(",", endpoints.stream().map(URI::toString).toList());

@@ -2,6 +2,7 @@ package dev.parley.consistency.cli;
 
 import dev.parley.consistency.checker.Validity;
 import dev.parley.consistency.cluster.NodeBuild;
+import dev.parley.consistency.maintenance.MaintenanceRun;
 import dev.parley.consistency.scenario.Soak;
 import dev.parley.consistency.scenario.Soaks;
 import java.io.IOException;
@@ -65,6 +66,13 @@ final class SoakCommand implements Callable<Integer> {
             description = "Number of rounds per soak test. Default: 5 to 50, as shown by --list.")
     private Integer rounds;
 
+    @Option(
+            names = "--actions",
+            split = ",",
+            paramLabel = "NAME",
+            description = "Limit the soak test maintenance to restarts, neighbours, or single actions. Default: all.")
+    private List<String> actions = List.of();
+
     @Option(names = "--out", paramLabel = "FILE.md", description = "Write the table of results to this file as well.")
     private Path out;
 
@@ -79,6 +87,10 @@ final class SoakCommand implements Callable<Integer> {
             return Exit.VALID;
         }
         Usage.known(spec, "soak", names, Soaks.all().stream().map(Soak::name).toList());
+        Usage.known(spec, "action", actions, MaintenanceRun.choices());
+        if (!actions.isEmpty() && !names.contains(MaintenanceRun.NAME)) {
+            throw Usage.error(spec, "--actions requires --only " + MaintenanceRun.NAME);
+        }
         if (rounds != null && rounds < 1) {
             throw Usage.error(spec, "--rounds must be at least 1");
         }
@@ -86,7 +98,7 @@ final class SoakCommand implements Callable<Integer> {
         long chosen = seed.seed();
         Path directory = output.directory("soak");
         List<Soak.Result> results = new ArrayList<>();
-        for (Soak soak : Soaks.all()) {
+        for (Soak soak : Soaks.all(actions)) {
             if (names.isEmpty() || names.contains(soak.name())) {
                 int times = rounds == null ? soak.rounds() : rounds;
                 results.add(soak.run(build, directory.resolve(soak.name()), times, Soak.RATE, chosen, line -> {

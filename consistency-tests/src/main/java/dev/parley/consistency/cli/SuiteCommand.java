@@ -11,7 +11,10 @@ import dev.parley.consistency.workload.Workloads;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
@@ -102,7 +105,13 @@ final class SuiteCommand implements Callable<Integer> {
             throw Usage.error(spec, "--jobs must be at least 1");
         }
         runner.checkApis(spec, api.chosen());
-        runner.fallBack(out);
+        HostCheck host = Usage.check(spec, () -> runner.prepare(List.of(), out));
+        List<SuiteRun> all = all();
+        List<SuiteRun> chosen = chosen(all);
+        List<SuiteRun> possible = possible(chosen, host);
+        if (possible.isEmpty()) {
+            return Exit.UNKNOWN;
+        }
         SuiteFiles files = new SuiteFiles(resume == null ? output.directory("suite") : resume);
         Terms terms = terms(files);
         Suite suite = new Suite(
@@ -112,13 +121,29 @@ final class SuiteCommand implements Callable<Integer> {
                 (run, plan) -> RunCommand.command(runner, plan, run.isSecure() || runner.isSecure()),
                 runner.jar(),
                 files);
-        List<SuiteRun> all = all();
-        List<SuiteRow> rows = run(suite, all, chosen(all));
+        List<SuiteRow> rows = run(suite, all, possible);
         long valid = rows.stream().filter(row -> row.answer() == Validity.VALID).count();
         out.println(valid + " of " + rows.size() + " runs valid, seed " + terms.seed() + ", "
                 + files.directory().resolve("summary.md"));
         out.flush();
-        return Exit.of(rows.stream().map(SuiteRow::answer).reduce(Validity.VALID, Validity::and));
+        // A release relies on the full suite, which therefore must not pass with runs missing.
+        Validity atBest = extent.full && possible.size() < chosen.size() ? Validity.UNKNOWN : Validity.VALID;
+        return Exit.of(rows.stream().map(SuiteRow::answer).reduce(atBest, Validity::and));
+    }
+
+    /** Returns the runs that this machine supports, and tells the user why the others are skipped. */
+    private List<SuiteRun> possible(List<SuiteRun> runs, HostCheck host) {
+        List<SuiteRun> possible = new ArrayList<>();
+        Map<String, Integer> skipped = new LinkedHashMap<>();
+        for (SuiteRun run : runs) {
+            host.obstacle(run.workload(), run.faults())
+                    .ifPresentOrElse(obstacle -> skipped.merge(obstacle, 1, Integer::sum), () -> possible.add(run));
+        }
+        PrintWriter err = spec.commandLine().getErr();
+        skipped.forEach((obstacle, count) ->
+                err.println("Skipping " + count + (count == 1 ? " run" : " runs") + ", because " + obstacle + "."));
+        err.flush();
+        return possible;
     }
 
     private List<SuiteRow> run(Suite suite, List<SuiteRun> all, List<SuiteRun> chosen) throws InterruptedException {

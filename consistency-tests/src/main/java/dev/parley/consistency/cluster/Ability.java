@@ -6,6 +6,8 @@ public enum Ability {
     PROCESS,
     /** Nodes can be cut off from each other. */
     NETWORK,
+    /** The connections between nodes can be delayed and throttled. */
+    SLOW_NETWORK,
     /** The clock of a node can be shifted. */
     CLOCK,
     /** Data on the disk of a node can be wiped and damaged. */

@@ -33,6 +33,10 @@ final class ClassArchive {
      * @param jvm the command that starts the JVM of a node, without its classes
      */
     static Optional<Path> of(Path jar, List<String> jvm) {
+        // An older JVM cannot make an archive, and refuses to start with the options for one that Java 25 has left.
+        if (Runtime.version().feature() < 25) {
+            return Optional.empty();
+        }
         return KNOWN.computeIfAbsent(jar, same -> find(same, jvm));
     }
 

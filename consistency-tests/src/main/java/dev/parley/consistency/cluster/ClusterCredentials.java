@@ -72,6 +72,16 @@ public final class ClusterCredentials {
         return new ClusterCredentials(tls, Map.of("Authorization", "Bearer " + token), Map.copyOf(variables));
     }
 
+    /** Returns the credentials of another user, for clients in this process. */
+    public ClusterCredentials withToken(String token) {
+        return new ClusterCredentials(tls, Map.of("Authorization", "Bearer " + token), Map.of());
+    }
+
+    /** Returns a context that trusts the nodes, if they use TLS. */
+    public Optional<SSLContext> tls() {
+        return tls;
+    }
+
     /** Returns a builder for an HTTP client that trusts the nodes. */
     public HttpClient.Builder httpClient() {
         HttpClient.Builder client = HttpClient.newBuilder();

@@ -46,11 +46,7 @@ public final class DiskDelays {
 
     /** @throws ClusterException if this machine cannot compile the library */
     static void requireCompiler() {
-        if (!System.getProperty("os.name").equals("Linux")
-                || Shell.end(List.of("/bin/sh", "-c", "command -v cc")).exit() != 0) {
-            throw new ClusterException("stalling or slowing a disk requires Linux and a C compiler named cc"
-                    + " (Debian packages gcc and libc6-dev)");
-        }
+        HostRequirement.C_COMPILER.require("stalling or slowing a disk");
     }
 
     /**

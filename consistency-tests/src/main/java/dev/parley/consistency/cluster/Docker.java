@@ -9,10 +9,7 @@ import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports;
 import com.github.dockerjava.api.model.Volume;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,11 +26,12 @@ import java.util.stream.Stream;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.Network;
 import org.testcontainers.containers.wait.strategy.AbstractWaitStrategy;
+import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.utility.DockerImageName;
 
 /**
- * A cluster of containers in a network of their own. Each node has a fixed address, a fixed port on this machine and its data in a directory of this machine.
- * These stay the same when it is killed and started, and its data can be reached while it is down. Needs root, because disks are mounted and damaged.
+ * A cluster of containers in a network of their own. Each node keeps its address, its published port and its data when it is killed and
+ * started. A cluster {@link #withVolumes} needs only Docker's API. Faults of disks need the data in directories of this machine, and so root.
  */
 public final class Docker implements Cluster {
     /** The data directory of a node, inside its container. */
@@ -43,6 +41,9 @@ public final class Docker implements Cluster {
     private static final int USER = 7070;
     private static final int DISK_MIB = 192;
     private static final String SECRET = "a-secret-for-the-suite-only";
+    private static final String SERVER_DATA = "/var/lib/zookeeper";
+    private static final int WRITABLE_BY_ALL = 0b111_111_111;
+    private static final String CLOCK_OFFSET = "/faketime/offset";
     private static final String OVERLAY = "/opt/parley/overlay";
     private static final String DISK_DELAYS = "/disk-delays";
 
@@ -106,28 +107,42 @@ public final class Docker implements Cluster {
                 Optional<Path> overlay) {
             this(image, nodes, servers, environment, shiftableClocks, smallDisks, secure, overlay, false);
         }
+
+        /** Returns nodes with embedded ZooKeeper, and without TLS or support for faults of clocks and disks. */
+        public static Kind plain(String image, int nodes, Map<String, String> environment, Optional<Path> overlay) {
+            return new Kind(image, nodes, 0, environment, false, false, false, overlay);
+        }
     }
 
-    /** Starts the containers. Their data go to {@code directory}, which is created. They are also removed when this process is terminated. */
+    /**
+     * Starts the containers with their data in {@code directory}, which is created. They are also removed when this process is terminated.
+     *
+     * @throws ClusterException without {@link HostRequirement#ROOT}
+     */
     public Docker(Kind kind, Path directory) {
         this(kind, directory, true);
     }
 
-    /** Starts nodes that keep their data in Docker's volumes. Such a cluster needs no root, but its disks cannot be damaged. */
-    public static Docker withVolumes(String image, int nodes, Map<String, String> environment) {
-        Map<String, String> settings = new HashMap<>(environment);
-        settings.putIfAbsent("PARLEY_LOGGING_FILE", "-");
-        var kind = new Kind(image, nodes, 0, settings, false, false, false, Optional.empty());
-        return new Docker(kind, Directories.temporary("parley-cluster"), false);
+    /**
+     * Starts nodes whose data stays inside Docker, so the kind must have neither small disks nor disk delays.
+     *
+     * @param directory for the suite's own files; it is created, and removed with the cluster
+     */
+    public static Docker withVolumes(Kind kind, Path directory) {
+        return new Docker(kind, directory, false);
     }
 
     private Docker(Kind kind, Path directory, boolean hostDisks) {
+        DockerEngine.require(kind.image());
+        if (hostDisks) {
+            HostRequirement.ROOT.require("this run");
+        }
         this.hostDisks = hostDisks;
         this.directory = directory.toAbsolutePath();
         this.kind = kind;
         this.smallDisks = kind.smallDisks();
         this.security = kind.secure()
-                ? Optional.of(new DockerSecurity(kind.image(), certificateDirectory()))
+                ? Optional.of(new DockerSecurity(kind.image(), Directories.create(this.directory.resolve("pki"))))
                 : Optional.empty();
         DockerNetwork own = DockerNetwork.make();
         this.network = own.network();
@@ -188,7 +203,7 @@ public final class Docker implements Cluster {
                         .collect(Collectors.joining(" ")),
                 "ZOOKEEPER_JAVA_OPTIONS",
                 "-Xmx192m -XX:+UseSerialGC");
-        List<Bind> binds = List.of(new Bind(disk.toString(), new Volume("/var/lib/zookeeper")));
+        List<Bind> binds = hostDisks ? List.of(new Bind(disk.toString(), new Volume(SERVER_DATA))) : List.of();
         String address = prefix + (30 + number);
         // The container is closed by its machine.
         @SuppressWarnings("resource")
@@ -201,12 +216,16 @@ public final class Docker implements Cluster {
                             Optional.ofNullable(command.getHostConfig()).orElseGet(HostConfig::newHostConfig);
                     command.withHostName(name)
                             .withIpv4Address(address)
-                            .withWorkingDir("/var/lib/zookeeper")
+                            .withWorkingDir(SERVER_DATA)
                             .withEntrypoint("zookeeper-server")
                             .withCmd(List.of())
                             .withHostConfig(host.withBinds(binds).withCapAdd(Capability.NET_ADMIN));
                 })
                 .waitingFor(new StartedIsEnough());
+        if (!hostDisks) {
+            // The nodes' image lacks this directory. In the archive that Docker receives, a final slash marks one.
+            container.withCopyToContainer(Transferable.of("", WRITABLE_BY_ALL), SERVER_DATA + "/");
+        }
         return new DockerMachine(
                 name,
                 URI.create("tcp://" + address + ":2181"),
@@ -229,7 +248,7 @@ public final class Docker implements Cluster {
         settings.putIfAbsent("PARLEY_PROCESSES_CALLBACK_HOSTS", suiteAddress());
         // With access control, a node calls a private address only if this setting lists it too.
         settings.putIfAbsent("PARLEY_HOOKS_NETWORKS", suiteAddress() + "/32");
-        settings.putIfAbsent("PARLEY_LOGGING_FILE", "/var/lib/parley/parley.log");
+        settings.putIfAbsent("PARLEY_LOGGING_FILE", hostDisks ? DATA_DIRECTORY + "/parley.log" : "-");
         settings.put("PARLEY_HTTP_STOP_DELAY", "0s"); // Clients of the suite go to another node by themselves.
         settings.putIfAbsent("PARLEY_ZOOKEEPER_SESSION_TIMEOUT", "4s");
         settings.putIfAbsent("PARLEY_STORAGE_RESERVE", "16MiB"); // Small, because the disks are.
@@ -244,15 +263,11 @@ public final class Docker implements Cluster {
         }
         kind.overlay()
                 .ifPresent(overlay -> binds.add(new Bind(overlay.toString(), new Volume(OVERLAY), AccessMode.ro)));
-        security.ifPresent(secure -> {
-            binds.add(secure.bind());
-            settings.putAll(secure.settings(name));
-        });
+        security.ifPresent(secure -> settings.putAll(secure.settings(name)));
         if (kind.shiftableClocks()) {
-            binds.add(new Bind(clock(name).toString(), new Volume("/faketime")));
             String architecture = System.getProperty("os.arch").equals("aarch64") ? "aarch64" : "x86_64";
             settings.put("LD_PRELOAD", "/usr/lib/" + architecture + "-linux-gnu/faketime/libfaketimeMT.so.1");
-            settings.put("FAKETIME_TIMESTAMP_FILE", "/faketime/offset");
+            settings.put("FAKETIME_TIMESTAMP_FILE", CLOCK_OFFSET);
             settings.put("FAKETIME_CACHE_DURATION", "1");
             settings.put("FAKETIME_DONT_FAKE_MONOTONIC", "1");
             // This workaround of libfaketime would make timed waits of the JVM return at once.
@@ -268,7 +283,13 @@ public final class Docker implements Cluster {
         }
         // The container is closed by its machine.
         @SuppressWarnings("resource")
-        GenericContainer<?> container = new GenericContainer<>(DockerImageName.parse(kind.image()))
+        GenericContainer<?> container = security.isPresent()
+                ? security.get().container()
+                : new GenericContainer<>(DockerImageName.parse(kind.image()));
+        if (kind.shiftableClocks()) {
+            container.withCopyToContainer(Transferable.of("+0"), CLOCK_OFFSET);
+        }
+        container
                 .withNetwork(network)
                 .withNetworkAliases(name)
                 .withEnv(settings)
@@ -319,23 +340,6 @@ public final class Docker implements Cluster {
         return disk;
     }
 
-    private Path certificateDirectory() {
-        Path certificates = Directories.create(directory.resolve("pki"));
-        Shell.run(List.of("chown", USER + ":" + USER, certificates.toString()));
-        return certificates;
-    }
-
-    private Path clock(String name) {
-        Path clock = directory.resolve(name + "-clock");
-        Directories.create(clock);
-        try {
-            Files.writeString(clock.resolve("offset"), "+0");
-        } catch (IOException notWritten) {
-            throw new UncheckedIOException(notWritten);
-        }
-        return clock;
-    }
-
     @Override
     public List<Machine> machines() {
         return List.copyOf(machines);
@@ -362,11 +366,11 @@ public final class Docker implements Cluster {
 
     @Override
     public Set<Ability> abilities() {
-        Set<Ability> abilities = EnumSet.of(Ability.PROCESS, Ability.NETWORK, Ability.MEMBERSHIP);
+        Set<Ability> abilities = EnumSet.of(Ability.PROCESS, Ability.NETWORK, Ability.SLOW_NETWORK, Ability.MEMBERSHIP);
         if (hostDisks) {
             abilities.add(Ability.DISK);
         }
-        if (hostDisks && servers.isEmpty() && machines.size() > 1) {
+        if (servers.isEmpty() && machines.size() > 1) {
             abilities.add(Ability.VOTERS);
         }
         if (smallDisks) {
@@ -375,7 +379,7 @@ public final class Docker implements Cluster {
         if (kind.diskDelays()) {
             abilities.add(Ability.DISK_DELAYS);
         }
-        if (Files.isDirectory(directory.resolve("n1-clock"))) {
+        if (kind.shiftableClocks()) {
             abilities.add(Ability.CLOCK);
         }
         return abilities;

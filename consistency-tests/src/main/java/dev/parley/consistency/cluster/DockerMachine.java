@@ -24,7 +24,7 @@ final class DockerMachine implements Machine {
     private static final int STOP_SECONDS = 15;
     private static final Duration ENDED_WITHIN = Duration.ofSeconds(20);
     private static final int PAUSE_ATTEMPTS = 5;
-    private static final int LOG_CHARACTERS = 64 << 10;
+    private static final int LOG_CHARACTERS = 256 << 10;
 
     private final String name;
     private final URI url;
@@ -193,7 +193,9 @@ final class DockerMachine implements Machine {
 
     @Override
     public String log() {
-        return printed() + "\n-- last lines of parley.log --\n" + written();
+        return Files.exists(disk.resolve("parley.log"))
+                ? printed() + "\n-- last lines of parley.log --\n" + written()
+                : printed();
     }
 
     @Override

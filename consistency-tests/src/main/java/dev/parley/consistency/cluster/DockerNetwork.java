@@ -2,6 +2,9 @@ package dev.parley.consistency.cluster;
 
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Network.Ipam;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import org.testcontainers.containers.Network;
 
 /**
@@ -31,5 +34,17 @@ record DockerNetwork(Network network, String prefix) {
             }
         }
         throw new ClusterException("all " + SUBNETS + " Docker subnets for test clusters are in use");
+    }
+
+    /** Whether the engine creates its networks on this machine. Docker Desktop creates them in a virtual machine. */
+    static boolean hasGatewayOnThisMachine() {
+        DockerNetwork probe = make();
+        try (var socket = new ServerSocket(0, 1, InetAddress.getByName(probe.prefix() + "1"))) {
+            return socket.isBound();
+        } catch (IOException notLocal) {
+            return false;
+        } finally {
+            probe.network().close();
+        }
     }
 }

@@ -1,9 +1,9 @@
 package dev.parley.consistency.cluster;
 
-import com.github.dockerjava.api.model.Bind;
-import com.github.dockerjava.api.model.Volume;
 import dev.parley.consistency.json.JsonParser;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -15,10 +15,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.testcontainers.containers.ContainerLaunchException;
+import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.containers.startupcheck.OneShotStartupCheckStrategy;
+import org.testcontainers.utility.DockerImageName;
 
 /** Sets up TLS and access control for a cluster of containers. */
 final class DockerSecurity {
-    private static final String MOUNT = "/pki";
+    private static final String PARENT = "/tmp";
+    private static final String PKI = PARENT + "/pki";
     private static final Duration AVAILABLE_WITHIN = Duration.ofMinutes(3);
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
@@ -27,7 +32,10 @@ final class DockerSecurity {
     private final Path directory;
     private volatile ClusterCredentials credentials = ClusterCredentials.NONE;
 
-    /** @param directory an empty directory that belongs to the user of the image */
+    /** The authority and all certificates so far, as a tar archive that keeps the files' owner and modes. */
+    private volatile byte[] archive = new byte[0];
+
+    /** @param directory an empty directory for the files that clients need */
     DockerSecurity(String image, Path directory) {
         this.image = image;
         this.directory = directory;
@@ -35,18 +43,52 @@ final class DockerSecurity {
 
     /** Issues the certificates of these nodes. They are also valid for 127.0.0.1, where Docker publishes the nodes' ports. */
     void certify(List<String> nodes) {
-        List<String> command = new ArrayList<>(List.of("docker", "run", "--rm", "--network", "none"));
-        command.addAll(List.of("--volume", directory + ":" + MOUNT, image, "cert", "create", "--out", MOUNT));
+        List<String> command = new ArrayList<>(List.of("cert", "create", "--out", PKI));
         nodes.forEach(node -> command.add(node + "=" + node));
-        Shell.run(command);
+        try (GenericContainer<?> tool = container()) {
+            tool.withNetworkMode("none")
+                    .withCommand(command.toArray(String[]::new))
+                    .withStartupCheckStrategy(new OneShotStartupCheckStrategy().withTimeout(AVAILABLE_WITHIN))
+                    .start();
+            // Clients may be reading this file when a further node joins.
+            if (archive.length == 0) {
+                tool.copyFileFromContainer(
+                        PKI + "/ca.pem", directory.resolve("ca.pem").toString());
+            }
+            try (InputStream files = tool.getDockerClient()
+                    .copyArchiveFromContainerCmd(tool.getContainerId(), PKI)
+                    .exec()) {
+                archive = files.readAllBytes();
+            }
+        } catch (IOException | ContainerLaunchException failed) {
+            throw new ClusterException("could not issue the certificates of " + nodes + ": " + failed, failed);
+        }
     }
 
-    Bind bind() {
-        return new Bind(directory.toString(), new Volume(MOUNT));
+    /** Returns a container of the image that receives all certificates that have been issued when it first starts. */
+    GenericContainer<?> container() {
+        return new ContainerWithCertificates(DockerImageName.parse(image));
+    }
+
+    private final class ContainerWithCertificates extends GenericContainer<ContainerWithCertificates> {
+        ContainerWithCertificates(DockerImageName name) {
+            super(name);
+        }
+
+        @Override
+        protected void containerIsCreated(String id) {
+            if (archive.length > 0) {
+                getDockerClient()
+                        .copyArchiveToContainerCmd(id)
+                        .withRemotePath(PARENT)
+                        .withTarInputStream(new ByteArrayInputStream(archive))
+                        .exec();
+            }
+        }
     }
 
     Map<String, String> settings(String node) {
-        return Map.of("PARLEY_TLS_MODE", "require", "PARLEY_TLS_DIRECTORY", MOUNT + "/" + node + "/tls");
+        return Map.of("PARLEY_TLS_MODE", "require", "PARLEY_TLS_DIRECTORY", PKI + "/" + node + "/tls");
     }
 
     /** Creates the user of the suite and enforces access control, as soon as the cluster accepts writes. */

@@ -62,6 +62,7 @@ public record NodeBuild(Path java, Path jar, Optional<Path> overlay, String imag
     List<String> zookeeperCommand(Path configuration) {
         List<String> command = jvmOfRelease("128m");
         command.addAll(List.of(
+                "-Dparley.zookeeper-only=true",
                 "-Dzookeeper.admin.enableServer=false",
                 "-Dzookeeper.4lw.commands.whitelist=srvr",
                 // Without this, servers that miss each other's first message would wait for a minute.

@@ -38,14 +38,14 @@ public final class DiskDamage implements Fault {
                 "find tables -name '*.table'",
                 FLIP
                         + "f=$(find tables -type f -size +1k | sort | awk '{a[NR]=$0} END{if (NR) print a[1 + PICK %"
-                        + " NR]}'); [ -n \"$f\" ] || exit 0; s=$(stat -c %s \"$f\"); at=$(( AT % s )); flip \"$f\""
+                        + " NR]}'); [ -n \"$f\" ] || exit 0; s=$(wc -c <\"$f\"); at=$(( AT % s )); flip \"$f\""
                         + " $at; echo \"$f at $at\"",
                 "was corrupted"),
         /** Nine bytes all over the newest journal of chat, so that some messages they hit are nowhere else on this disk. */
         FLIP_CHAT(
                 JOURNALS,
                 FLIP + "f=$(" + JOURNALS
-                        + " | sort -t- -k2 -n | tail -1); [ -n \"$f\" ] || exit 0; s=$(stat -c %s \"$f\"); for i in 1"
+                        + " | sort -t- -k2 -n | tail -1); [ -n \"$f\" ] || exit 0; s=$(wc -c <\"$f\"); for i in 1"
                         + " 2 3 4 5 6 7 8 9; do flip \"$f\" $(( s * i / 10 )); done; echo \"$f at nine places\"",
                 "was corrupted");
 

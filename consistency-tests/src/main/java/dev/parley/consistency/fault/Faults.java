@@ -193,6 +193,19 @@ public final class Faults {
         return single(names).stream().flatMap(name -> named(name).stream()).anyMatch(fault -> fault.needs() == ability);
     }
 
+    /** Whether one of these faults, which may be joined by {@code +}, reads, changes or delays the files of a node. */
+    public static boolean needDataDirectories(List<String> names) {
+        return Stream.of(Ability.DISK, Ability.SMALL_DISK, Ability.DISK_DELAYS)
+                        .anyMatch(ability -> need(ability, names))
+                || single(names).stream().anyMatch(Faults::isDisaster);
+    }
+
+    /** Whether one of these faults, which may be joined by {@code +}, cannot happen to local processes. */
+    public static boolean needContainers(List<String> names) {
+        return Stream.of(Ability.NETWORK, Ability.SLOW_NETWORK, Ability.CLOCK, Ability.SMALL_DISK, Ability.VOTERS)
+                .anyMatch(ability -> need(ability, names));
+    }
+
     /** Whether one of these faults can remove a node or its vote, after which a majority of the machines need not be a quorum. */
     public static boolean canChangeQuorum(List<String> names) {
         return single(names).stream()

@@ -18,7 +18,7 @@ final class Slow implements Fault {
 
     @Override
     public Ability needs() {
-        return Ability.NETWORK;
+        return Ability.SLOW_NETWORK;
     }
 
     @Override

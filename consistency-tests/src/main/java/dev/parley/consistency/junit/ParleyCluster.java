@@ -1,10 +1,13 @@
 package dev.parley.consistency.junit;
 
 import dev.parley.consistency.client.MachineProbe;
+import dev.parley.consistency.cluster.Ability;
 import dev.parley.consistency.cluster.Cluster;
 import dev.parley.consistency.cluster.ClusterException;
+import dev.parley.consistency.cluster.Directories;
 import dev.parley.consistency.cluster.Docker;
 import dev.parley.consistency.cluster.DockerEngine;
+import dev.parley.consistency.cluster.HostRequirement;
 import dev.parley.consistency.cluster.Machine;
 import dev.parley.consistency.cluster.NodeBuild;
 import dev.parley.consistency.cluster.Polling;
@@ -23,6 +26,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -89,17 +93,12 @@ public final class ParleyCluster implements Startable {
         if (containers != null) {
             return;
         }
-        if (!DockerEngine.answers()) {
-            throw new IllegalStateException("ParleyCluster needs Docker on this machine. Start Docker,"
-                    + " and check that `docker ps` works for the user who runs the tests.");
-        }
-        // Testcontainers pulls an image from a team's registry. It would look for any other name for two minutes.
-        if (!image.contains("/") && !DockerEngine.hasImage(image)) {
-            throw new IllegalStateException(
-                    "Docker has no image " + image + ". Run docker/build in Parley's source tree to build "
-                            + NodeBuild.IMAGE + ", or choose another image with withImage().");
-        }
-        containers = Docker.withVolumes(image, size, TestBed.withDefaults(environment));
+        DockerEngine.problemWith(image).ifPresent(problem -> {
+            throw new IllegalStateException("ParleyCluster cannot start, because " + problem + ".");
+        });
+        containers = Docker.withVolumes(
+                Docker.Kind.plain(image, size, TestBed.withDefaults(environment), Optional.empty()),
+                Directories.temporary("parley-cluster"));
         try {
             awaitReady();
         } catch (RuntimeException notReady) {
@@ -259,6 +258,9 @@ public final class ParleyCluster implements Startable {
                         "ParleyCluster has no fault " + fault + "; use one of: " + String.join(", ", supported));
             }
         }
+        if (Faults.need(Ability.SLOW_NETWORK, faults)) {
+            HostRequirement.BRIDGE.require("the fault slow");
+        }
         var plan = new Plan(name, faults, time, CLIENTS, OPERATIONS_PER_SECOND, JUnitRuns.seed(), REQUEST_TIMEOUT);
         heal();
         RunOutcome outcome = Runner.execute(started(), plan, workload, Steps.underFaults(Faults::named));
@@ -269,6 +271,7 @@ public final class ParleyCluster implements Startable {
 
     private boolean supports(String fault) {
         return started().abilities().contains(Faults.named(fault).orElseThrow().needs())
+                && !Faults.need(Ability.VOTERS, List.of(fault))
                 && Faults.settings(List.of(fault)).isEmpty()
                 && !Faults.needWorkers(List.of(fault));
     }

@@ -59,9 +59,9 @@ record FaultBand(String fault, double beginSeconds, double endSeconds, String ta
         return "band "
                 + switch (fault.split("-")[0]) {
                     case "kill", "stop", "rolling" -> "kill";
-                    case "pause" -> "pause";
+                    case "pause", "start" -> "pause";
                     case "partition", "slow", "vanish" -> "partition";
-                    case "clock" -> "clock";
+                    case "clock", "baseline", "settled" -> "clock";
                     case "disk", "wipe", "flip" -> "disk";
                     default -> "other";
                 };

@@ -39,6 +39,10 @@ final class Headline {
             case "halted" -> "A node halted, or did not shut down in time";
             case "unsaved" -> "A program was killed before its stop timeout had passed";
             case "stalled" -> "A connected majority of the nodes stopped accepting writes";
+            case "failed-call", "lost-lease", "missed-event", "delayed", "still-slow" ->
+                "Planned maintenance or another client's load disturbed an ordinary client";
+            case "not-live" -> "A running node did not answer its liveness probe in time";
+            case "failed-action" -> "The cluster did not serve a legitimate load or an operator's step";
             case "gave-up" -> "A client lost a lock, or stopped waiting for it, although the cluster was available";
             case "stale-report", "outsider-counted", "bystander-counted" ->
                 "A roll-out acted on an outdated or irrelevant health report";

@@ -1,6 +1,8 @@
 package dev.parley.consistency.report;
 
 import dev.parley.consistency.history.Operation;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,6 +15,11 @@ final class Plots {
     private static final int TOP = 26;
     private static final int BOTTOM = 28;
     private static final int DOTS_MAX = 8_000;
+
+    /** Where one dot stands for several operations, it must not hide the one that failed or was slow. */
+    private static final Comparator<Operation> WORST_LAST = Comparator.comparing(
+                    (Operation operation) -> !operation.ok())
+            .thenComparingLong(operation -> operation.completedNanos() - operation.invokedNanos());
 
     private final List<Operation> operations;
     private final List<FaultBand> bands;
@@ -28,7 +35,9 @@ final class Plots {
     }
 
     String latency() {
-        Svg svg = frame("Latency of every operation, in milliseconds, over time");
+        int every = Math.max(1, operations.size() / DOTS_MAX);
+        Svg svg = frame("Latency of " + (every == 1 ? "every operation" : "the worst of every " + every + " operations")
+                + ", in milliseconds, over time");
         double floor = 0.1;
         double ceiling = 10_000;
         for (double ms = 1; ms <= ceiling; ms *= 10) {
@@ -36,9 +45,9 @@ final class Plots {
             svg.line(LEFT, y, WIDTH - RIGHT, y, "grid")
                     .text(LEFT - 6, y + 4, "end", "tick", ms < 1000 ? (int) ms + " ms" : (int) (ms / 1000) + " s");
         }
-        int every = Math.max(1, operations.size() / DOTS_MAX);
         for (int i = 0; i < operations.size(); i += every) {
-            Operation operation = operations.get(i);
+            Operation operation =
+                    Collections.max(operations.subList(i, Math.min(i + every, operations.size())), WORST_LAST);
             if (operation.invokedNanos() >= 0 && operation.completedNanos() >= 0) {
                 double ms = Math.clamp((operation.completedNanos() - operation.invokedNanos()) / 1e6, floor, ceiling);
                 svg.dot(

@@ -12,12 +12,12 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Records the history of a run, in the order of real time. Safe for use by many threads. */
-final class Recorder implements FaultJournal {
+public final class Recorder implements FaultJournal {
     private long begunNanos;
     private final List<HistoryEvent> events = new ArrayList<>();
 
     /** Records an event at the current time: an invocation before anything is sent, a completion after everything was received. */
-    synchronized void record(
+    public synchronized void record(
             String process, HistoryEvent.Type type, String f, String key, Json value, Map<String, Json> more) {
         int position = events.size();
         if (position == 0) {
@@ -41,7 +41,7 @@ final class Recorder implements FaultJournal {
     }
 
     /** Records something that is no operation of a client, such as the phase of a fault. */
-    void note(String f, Json value, Map<String, Json> more) {
+    public void note(String f, Json value, Map<String, Json> more) {
         record(HistoryEvent.NEMESIS, HistoryEvent.Type.INFO, f, "", value, more);
     }
 

@@ -1,9 +1,7 @@
 package dev.parley.consistency.run;
 
 import dev.parley.consistency.cluster.Cluster;
-import dev.parley.consistency.cluster.ClusterException;
 import dev.parley.consistency.cluster.Docker;
-import dev.parley.consistency.cluster.DockerEngine;
 import dev.parley.consistency.cluster.Link;
 import dev.parley.consistency.cluster.Linked;
 import dev.parley.consistency.cluster.LocalProcesses;
@@ -28,6 +26,12 @@ public record TestBed(NodeBuild build, Path directory, boolean containers) {
                 : new LocalProcesses(build, count, directory, withDefaults(settings));
     }
 
+    /** Starts containers for a scenario that never touches the nodes' files, and so needs no root. */
+    public Cluster containersWithVolumes(int count) {
+        return Docker.withVolumes(
+                Docker.Kind.plain(build.image(), count, withDefaults(Map.of()), build.overlay()), directory);
+    }
+
     /** Starts nodes as containers, whose network can be disturbed. */
     public Cluster containers(int count, Map<String, String> settings) {
         return containers(count, settings, false, false);
@@ -46,9 +50,6 @@ public record TestBed(NodeBuild build, Path directory, boolean containers) {
     }
 
     private Cluster containers(int count, Map<String, String> settings, boolean secure, boolean diskDelays) {
-        if (!DockerEngine.answers()) {
-            throw new ClusterException("this run needs containers, but Docker is not available");
-        }
         return new Docker(
                 new Docker.Kind(
                         build.image(),

@@ -3,6 +3,7 @@ package dev.parley.consistency.scenario;
 import dev.parley.consistency.checker.ProgramInstance;
 import dev.parley.consistency.client.NodeClient;
 import dev.parley.consistency.client.Reply;
+import dev.parley.consistency.cluster.HostRequirement;
 import dev.parley.consistency.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,6 +28,7 @@ final class ClockProgram {
      * @param directory gets a file with the name of each singleton; the program's shell expands the variables in it
      */
     static String definition(String directory) {
+        HostRequirement.LINUX.require("a soak whose nodes run programs");
         // The program ignores SIGPIPE, so that it outlives its node unless the guard kills it. It waits by reading from
         // an empty pipe, because starting sleep so often would take most of a processor.
         String script = "trap '' PIPE; exec 9<> <(:); while :; do read up rest </proc/uptime;"

@@ -30,14 +30,44 @@ import java.util.function.Predicate;
  * @param summary one line for {@code parley soak --list}
  * @param rounds how many the full form has
  * @param needs {@link Ability#NETWORK} when the soak needs containers, and {@link Ability#DISK_DELAYS} when it stalls or slows disks
- * @param valueBytes how long the values are that clients write, about
- * @param start starts the cluster
  */
-public record Soak(
-        String name, String summary, int rounds, Ability needs, int valueBytes, Function<TestBed, Start> start) {
+public record Soak(String name, String summary, int rounds, Ability needs, Script script) {
     private static final int CLIENTS = 6;
     /** Operations a second of all clients together that the full form of a soak asks for. */
     public static final int RATE = 350;
+
+    /**
+     * Creates a soak that repeats one {@link Round} under the durability workload.
+     *
+     * @param valueBytes how long the values are that clients write, about
+     * @param start starts the cluster
+     */
+    Soak(String name, String summary, int rounds, Ability needs, int valueBytes, Function<TestBed, Start> start) {
+        this(name, summary, rounds, needs, order -> {
+            Scenario scenario = new Scenario(
+                    name,
+                    (prefix, jar) -> new DurabilityWorkload(prefix, valueBytes),
+                    Duration.ZERO,
+                    CLIENTS,
+                    order.rate(),
+                    bed -> {
+                        Start started = start.apply(bed);
+                        return new Scenario.Setup(
+                                started.cluster(),
+                                new Rounds(started.round(), order.rounds(), order.progress(), order.directory()));
+                    });
+            return new Runner(order.directory(), order.command()).run(scenario, order.bed(), order.seed());
+        });
+    }
+
+    /** Starts a cluster, performs the rounds, and writes the report. */
+    interface Script {
+        RunOutcome run(Order order) throws InterruptedException;
+    }
+
+    /** The arguments of one {@link Soak#run}, and the command that repeats it. */
+    record Order(
+            TestBed bed, Path directory, String command, int rounds, int rate, long seed, Consumer<String> progress) {}
 
     /** A cluster that was started, and what happens to it in each round. */
     record Start(Cluster cluster, Round round) {}
@@ -73,23 +103,17 @@ public record Soak(
      */
     public Result run(NodeBuild build, Path directory, int times, int rate, long seed, Consumer<String> progress)
             throws InterruptedException {
-        Scenario scenario = new Scenario(
-                name,
-                (prefix, jar) -> new DurabilityWorkload(prefix, valueBytes),
-                Duration.ZERO,
-                CLIENTS,
-                rate,
-                bed -> {
-                    Start started = start.apply(bed);
-                    return new Scenario.Setup(
-                            started.cluster(),
-                            new Rounds(started.round(), times, line -> progress.accept(name + " " + line), directory));
-                });
         String command = "./parley soak --only " + name + " --rounds " + times + " --seed " + seed
                 + RepeatOptions.ofBuild(build.image(), build.jar());
         try {
-            RunOutcome outcome = new Runner(directory, command)
-                    .run(scenario, new TestBed(build, directory.resolve("nodes"), false), seed);
+            RunOutcome outcome = script.run(new Order(
+                    new TestBed(build, directory.resolve("nodes"), false),
+                    directory,
+                    command,
+                    times,
+                    rate,
+                    seed,
+                    line -> progress.accept(name + " " + line)));
             if (outcome.verdict().answer() != Validity.VALID) {
                 Files.write(
                         directory.resolve("violations.txt"),

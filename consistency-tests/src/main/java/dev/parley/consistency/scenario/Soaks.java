@@ -7,12 +7,14 @@ import dev.parley.consistency.fault.KillInFlush;
 import dev.parley.consistency.fault.ProcessFault;
 import dev.parley.consistency.fault.ProcessFault.Targets;
 import dev.parley.consistency.fault.Signal;
+import dev.parley.consistency.maintenance.MaintenanceRun;
 import dev.parley.consistency.run.TestBed;
 import dev.parley.consistency.scenario.Soak.Start;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** All soaks. A new soak is a {@link Round} and an entry here. */
 public final class Soaks {
@@ -27,7 +29,7 @@ public final class Soaks {
     private static final Duration HEARTBEATS = Duration.ofMillis(500);
     private static final Duration DOWN_MAX = Duration.ofSeconds(4);
 
-    private static final List<Soak> ALL = List.of(
+    private static final List<Soak> OF_FAULTS = List.of(
             soak("kill-one", "kills one of three nodes", 20, bed -> kill(bed, Targets.ONE)),
             soak("kill-all", "kills all three nodes at once", 20, bed -> kill(bed, Targets.ALL)),
             new Soak(
@@ -104,7 +106,7 @@ public final class Soaks {
                     Ability.NETWORK,
                     SMALL_VALUES,
                     bed -> new Start(
-                            bed.containers(3, Map.of()),
+                            bed.containersWithVolumes(3),
                             new ChatPartitionRound(bed.directory().resolveSibling("chat")))),
             soak(
                     "singletons",
@@ -179,6 +181,17 @@ public final class Soaks {
     }
 
     public static List<Soak> all() {
-        return ALL;
+        return all(List.of());
+    }
+
+    /** @param actions limits the soak {@code maintenance} to these actions or groups of actions, unless it is empty */
+    public static List<Soak> all(List<String> actions) {
+        var maintenance = new Soak(
+                MaintenanceRun.NAME,
+                "restarts nodes and adds greedy clients; no call of other clients may fail; requires Docker",
+                5,
+                Ability.NETWORK,
+                new MaintenanceScript(actions));
+        return Stream.concat(OF_FAULTS.stream(), Stream.of(maintenance)).toList();
     }
 }

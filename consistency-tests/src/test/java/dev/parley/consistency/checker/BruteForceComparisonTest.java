@@ -16,9 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares checkers with {@link BruteForce} on small random histories. */
+@Tag("slow")
 class BruteForceComparisonTest {
     private static final int HISTORIES = Tier.seeds(2000);
     private static final SearchLimits LIMITS = new SearchLimits(Duration.ofSeconds(20), 64 << 20, 1);

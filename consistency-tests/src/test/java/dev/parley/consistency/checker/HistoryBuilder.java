@@ -26,19 +26,20 @@ final class HistoryBuilder {
 
     /** @param more further fields of the event, such as a revision */
     void add(int process, Type type, String f, String key, Json value, Map<String, Json> more) {
+        add(Integer.toString(process), type, f, key, value, more);
+    }
+
+    /** Adds a phase of a fault. */
+    void note(String f, String phase, Json value) {
+        add(HistoryEvent.NEMESIS, Type.INFO, f, "", value, Map.of("phase", Json.of(phase)));
+    }
+
+    private void add(String process, Type type, String f, String key, Json value, Map<String, Json> more) {
         Map<String, Json> fields = new LinkedHashMap<>(more);
         fields.put("value", value);
         int position = events.size();
         events.add(new HistoryEvent(
-                position,
-                position + 1,
-                Integer.toString(process),
-                type,
-                f,
-                key,
-                value,
-                position + skippedNanos,
-                new Json.Obj(fields)));
+                position, position + 1, process, type, f, key, value, position + skippedNanos, new Json.Obj(fields)));
     }
 
     /** Adds an invocation and its completion. */

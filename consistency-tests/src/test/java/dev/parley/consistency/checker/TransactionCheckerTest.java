@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,6 +41,7 @@ class TransactionCheckerTest {
 
     @ParameterizedTest
     @CsvSource({"true", "false"})
+    @Tag("slow")
     void staleReadsAreInvalidExactlyWhenNoSerialOrderExists(boolean lists) {
         int invalid = 0;
         for (int seed = 0; seed < Tier.seeds(3000); seed++) {
@@ -53,6 +55,7 @@ class TransactionCheckerTest {
     /** A transaction of unknown outcome happened as a whole or not at all, and an aborted one did not. */
     @ParameterizedTest
     @CsvSource({"true", "false"})
+    @Tag("slow")
     void unknownAndAbortedTransactionsAreJudgedByWhatOthersRead(boolean lists) {
         for (int seed = 0; seed < Tier.seeds(6000); seed++) {
             History history = execute(new Random(seed), lists, 5, 0.15);

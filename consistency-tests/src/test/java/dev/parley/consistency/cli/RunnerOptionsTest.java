@@ -1,7 +1,11 @@
 package dev.parley.consistency.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -17,6 +21,17 @@ class RunnerOptionsTest {
     @Test
     void theCommandThatRepeatsARunKeepsTheNonVoters() {
         assertEquals(" --runner docker --nodes 3 --non-voters 6", repeated("--non-voters", "6"));
+    }
+
+    @Test
+    void aFaultThatNeedsContainersIsRefusedBeforeLocalProcessesStart() {
+        RunnerOptions options = CommandLine.populateCommand(new RunnerOptions(), "--runner", "process");
+        var out = new PrintWriter(Writer.nullWriter());
+
+        var refusal = assertThrows(
+                IllegalArgumentException.class, () -> options.prepare(List.of("wipe-tables", "kill+slow"), out));
+
+        assertEquals("local processes do not support the fault slow, which needs containers", refusal.getMessage());
     }
 
     private static String repeated(String... arguments) {

@@ -26,7 +26,7 @@ class ParleyClusterTest {
             String message =
                     assertThrows(IllegalStateException.class, cluster::start).getMessage();
 
-            assertTrue(message.contains("no image parley:absent. Run docker/build"), message);
+            assertTrue(message.contains("no image parley:absent; run docker/build"), message);
         }
     }
 

@@ -17,8 +17,10 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class FaultInjectorTest {
     /** With this seed, the second fault follows the first without a wait for recovery, which keeps the tests short. */
     private static final long SEED = 11;

@@ -20,8 +20,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class SuccessQuotaTest {
     @Test
     void aRunWithHardlyAnyWritesAfterItsFaultIsNotValid() throws InterruptedException {

@@ -25,7 +25,8 @@ class SoakContainersTest {
     private Path directory;
 
     static Stream<Soak> soaks() {
-        return Soaks.all().stream().filter(soak -> soak.needs() == Ability.NETWORK);
+        // The other actions of the soak maintenance take minutes, and need a quiet machine.
+        return Soaks.all(List.of("restart")).stream().filter(soak -> soak.needs() == Ability.NETWORK);
     }
 
     @ParameterizedTest

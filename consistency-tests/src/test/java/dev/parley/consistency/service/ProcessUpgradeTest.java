@@ -1,12 +1,15 @@
 package dev.parley.consistency.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.consistency.client.MachineProbe;
 import dev.parley.consistency.client.NodeClient;
 import dev.parley.consistency.client.Reply;
 import dev.parley.consistency.cluster.Cluster;
+import dev.parley.consistency.cluster.ClusterCredentials;
 import dev.parley.consistency.cluster.Docker;
 import dev.parley.consistency.cluster.Machine;
 import dev.parley.consistency.cluster.NodeBuild;
@@ -14,9 +17,12 @@ import dev.parley.consistency.cluster.Polling;
 import dev.parley.consistency.json.Json;
 import dev.parley.consistency.run.TestBed;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,18 +37,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A process of each kind, registered by version 1.1, keeps working while three containers are upgraded one after the other. */
+/** A process of each kind, registered by an earlier release, keeps working while three containers are upgraded one after the other. */
 @Tag("extended")
 @Tag("containers")
 class ProcessUpgradeTest {
 
-    private static final Path RELEASED = Path.of("../http/system-tests/src/test/resources/released/d8884408");
-    private static final long RELEASED_LEVEL = 14;
+    private static final Path VERSION_1_1 = Path.of("../http/system-tests/src/test/resources/released/d8884408");
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final Map<String, String> SETTINGS = Map.of(
-            "PARLEY_ZOOKEEPER_SESSION_TIMEOUT", "10s",
+            "PARLEY_ZOOKEEPER_SESSION_TIMEOUT",
+            "10s",
             "PARLEY_PROCESSES_COMMANDS",
-                    "count=[\"/bin/sh\",\"-c\",\"while :; do echo >>/var/lib/parley/count; sleep 0.5; done\"]");
+            "count=[\"/bin/sh\",\"-c\",\"cat $PARLEY_ACCESS_FILE >/var/lib/parley/program.access;"
+                    + " while :; do echo >>/var/lib/parley/count; sleep 0.5; done\"]");
 
     /** Each process is named after its kind. */
     private static final Map<String, String> ARGUMENTS = Map.of(
@@ -51,32 +58,60 @@ class ProcessUpgradeTest {
             "callback", "{\"url\":\"URL\"}",
             "cron", "{\"url\":\"URL\",\"schedule\":\"* * * * * *\"}");
 
+    /** This job may catch up for longer than the test takes, so it never has a reason to miss a run. */
+    private static final String PATIENT_JOB =
+            "{\"kind\":\"cron\",\"arguments\":{\"url\":\"URL\",\"schedule\":\"*/10 * * * * *\",\"catch_up_ms\":3600000}}";
+
+    @TempDir
+    Path directory;
+
     @Test
-    void processesKeepWorkingThroughARollingUpgrade(@TempDir Path directory) throws IOException {
+    void processesOfVersion12KeepWorkingWithTheirPermissions() throws IOException {
+        Process build = new ProcessBuilder("../.ci/build-release", "1ddae56f")
+                .redirectErrorStream(true)
+                .start();
+        List<String> output = build.inputReader().lines().toList();
+        assertEquals(0, build.onExit().join().exitValue(), output::toString);
+        upgrade(Files.copy(Path.of(output.getLast()), directory.resolve("overlay.jar")), 16, true);
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void processesOfVersion11KeepWorking() throws IOException {
         Path overlay = directory.resolve("overlay.jar");
-        writeJar(overlay, RELEASED.resolve("classes.jar"), RELEASED.resolve("zookeeper.jar"));
+        writeJar(overlay, VERSION_1_1.resolve("classes.jar"), VERSION_1_1.resolve("zookeeper.jar"));
+        upgrade(overlay, 14, false);
+    }
+
+    private void upgrade(Path overlay, long releasedLevel, boolean secure) throws IOException {
         var kind = new Docker.Kind(
-                NodeBuild.IMAGE, 3, 0, TestBed.withDefaults(SETTINGS), false, false, false, Optional.of(overlay));
+                NodeBuild.IMAGE, 3, 0, TestBed.withDefaults(SETTINGS), false, false, secure, Optional.of(overlay));
         try (Cluster cluster = new Docker(kind, directory.resolve("nodes"));
                 WorkerPool service = new WorkerPool(cluster);
                 NodeClient client = new NodeClient(cluster.machines().getFirst(), Duration.ofSeconds(30))) {
             service.start();
             cluster.machines().forEach(ProcessUpgradeTest::awaitReady);
             register(client, service);
+            put(client, "/v1/processes/patient", PATIENT_JOB.replace("URL", service.url()));
+            put(client, NodeClient.key("once-per/old"), "{\"start\":60,\"instance\":\"web-1\",\"claim\":\"c\"}");
             awaitWork(cluster, client, "before the upgrade");
 
             // A running container keeps the file that it has mounted, and gets the empty jar at its next start.
             Files.delete(overlay);
             writeJar(overlay);
             for (Machine node : cluster.machines()) {
-                Polling.require(() -> level(client, node) == RELEASED_LEVEL, TIMEOUT, node.name() + " did not run 1.1");
+                Polling.require(
+                        () -> level(client, node) == releasedLevel, TIMEOUT, node.name() + " did not run the release");
                 node.stop();
                 node.start();
                 awaitReady(node);
-                Polling.require(() -> level(client, node) > RELEASED_LEVEL, TIMEOUT, node.name() + " was not upgraded");
-                register(client, service);
+                Polling.require(() -> level(client, node) > releasedLevel, TIMEOUT, node.name() + " was not upgraded");
                 awaitWork(cluster, client, "after the upgrade of " + node.name());
+                Polling.require(() -> !secure || programMayRead(cluster), TIMEOUT, "the program lost its permissions");
+                // A registration would give a lost owner back, so it follows the checks.
+                register(client, service);
             }
+            assertNothingWasMissed(client);
 
             // Version 1.1 would have given the successor the same token.
             long token = highestToken(service);
@@ -113,14 +148,60 @@ class ProcessUpgradeTest {
 
     /** A service repeats its registration whenever it starts, so the same request must succeed at every stage. */
     private static void register(NodeClient client, WorkerPool service) {
-        ARGUMENTS.forEach((kind, arguments) -> {
-            String body = "{\"kind\":\"" + kind + "\",\"arguments\":" + arguments.replace("URL", service.url()) + "}";
-            Reply reply = Polling.find(
-                            () -> Optional.of(client.send("PUT", "/v1/processes/" + kind, Map.of(), body))
-                                    .filter(answer -> answer.success() || answer.status() / 100 == 4),
-                            TIMEOUT)
-                    .orElseThrow();
-            assertTrue(reply.success(), reply::text);
+        ARGUMENTS.forEach((kind, arguments) -> put(
+                client,
+                "/v1/processes/" + kind,
+                "{\"kind\":\"" + kind + "\",\"arguments\":" + arguments.replace("URL", service.url()) + "}"));
+    }
+
+    private static void put(NodeClient client, String path, String body) {
+        send(client, "PUT", path, body);
+    }
+
+    private static Reply send(NodeClient client, String method, String path, String body) {
+        Reply reply = Polling.find(
+                        () -> Optional.of(client.send(method, path, Map.of(), body))
+                                .filter(answer -> answer.success() || answer.status() / 100 == 4),
+                        TIMEOUT)
+                .orElseThrow();
+        assertTrue(reply.success(), reply::text);
+        return reply;
+    }
+
+    private static void assertNothingWasMissed(NodeClient client) {
+        List<Json> runs =
+                send(client, "GET", "/v1/processes/patient", "").member("runs").items();
+        assertFalse(runs.isEmpty());
+        for (int i = 0; i < runs.size(); i++) {
+            Instant due = Instant.parse(runs.getFirst().get("at").asText()).minusSeconds(10L * i);
+            assertEquals(due, Instant.parse(runs.get(i).get("at").asText()), runs::toString);
+            assertNotEquals("missed", runs.get(i).get("state").asText(), runs::toString);
+        }
+        Json libraryJob =
+                send(client, "GET", "/v1/jobs", "").member("items").items().getFirst();
+        assertEquals("ok", libraryJob.get("health").asText());
+    }
+
+    /** Tries the tokens that the program has left on the nodes, of which only that of the running instance is valid. */
+    private boolean programMayRead(Cluster cluster) {
+        return cluster.machines().stream().anyMatch(node -> {
+            String header = node.onDisk("cat program.access 2>/dev/null || true");
+            if (!header.startsWith("Authorization: ")) {
+                return false;
+            }
+            try {
+                var environment = new HashMap<>(node.credentials().environment());
+                environment.put(
+                        "PARLEY_ACCESS_FILE",
+                        Files.writeString(directory.resolve("program.access"), header)
+                                .toString());
+                try (var program =
+                        new NodeClient(node, ClusterCredentials.fromEnvironment(environment), Duration.ofSeconds(30))) {
+                    return program.send("GET", NodeClient.key("work/heartbeat")).success();
+                }
+            } catch (IOException failure) {
+                throw new UncheckedIOException(failure);
+            }
         });
     }
 

@@ -30,7 +30,7 @@ class SecureWorkloadsTest {
     @Test
     void configAndBackupAreValidWithAccessControl(@TempDir Path directory) throws InterruptedException {
         var secureNode = new Docker.Kind(NodeBuild.IMAGE, 1, 0, Map.of(), false, false, true, Optional.empty());
-        try (Cluster cluster = new Docker(secureNode, directory.resolve("nodes"))) {
+        try (Cluster cluster = Docker.withVolumes(secureNode, directory.resolve("nodes"))) {
             assertValid(cluster, "backup", OPERATIONS_FOR_ONE_BACKUP);
             assertValid(cluster, "config", 400);
         }

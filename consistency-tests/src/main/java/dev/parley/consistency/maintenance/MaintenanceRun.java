@@ -1,0 +1,164 @@
+package dev.parley.consistency.maintenance;
+
+import dev.parley.consistency.checker.BystanderChecker;
+import dev.parley.consistency.checker.Checkers;
+import dev.parley.consistency.checker.Finding;
+import dev.parley.consistency.checker.SearchLimits;
+import dev.parley.consistency.checker.Validity;
+import dev.parley.consistency.checker.Verdict;
+import dev.parley.consistency.cluster.Cluster;
+import dev.parley.consistency.cluster.ClusterException;
+import dev.parley.consistency.cluster.Machine;
+import dev.parley.consistency.run.Plan;
+import dev.parley.consistency.run.Recorder;
+import dev.parley.consistency.run.RunFiles;
+import dev.parley.consistency.run.RunOutcome;
+import dev.parley.consistency.run.TestBed;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Performs each chosen action once per round while the bystanders work. A violation ends the run after its round. */
+public final class MaintenanceRun {
+    public static final String NAME = "maintenance";
+
+    /** The heap of a pod of the Helm chart, both compilers, and Parley's default session timeout. */
+    private static final Map<String, String> SETTINGS =
+            Map.of("PARLEY_JAVA_OPTIONS", "-Xmx512m", "PARLEY_ZOOKEEPER_SESSION_TIMEOUT", "6s");
+
+    private static final Duration SETTLING = Duration.ofSeconds(5);
+    private static final Duration SAMPLE = Duration.ofSeconds(2);
+
+    /**
+     * @param rounds how many rounds were completed
+     * @param readyAfterMillis how long each start of a node took
+     */
+    public record Result(RunOutcome outcome, int rounds, List<Long> readyAfterMillis) {}
+
+    private final List<MaintenanceAction> actions;
+    private final Consumer<String> progress;
+    private final Recorder recorder = new Recorder();
+    private int completed;
+
+    /** @param chosen some of {@link #choices}; none for all actions */
+    public MaintenanceRun(List<String> chosen, Consumer<String> progress) {
+        this.actions = allActions()
+                .filter(action -> chosen.isEmpty()
+                        || chosen.contains(action.name())
+                        || chosen.contains(action.group().toString()))
+                .toList();
+        this.progress = progress;
+    }
+
+    private static Stream<MaintenanceAction> allActions() {
+        return Stream.concat(RestartActions.all().stream(), NeighbourActions.all().stream());
+    }
+
+    /** Returns the names of the actions and of their groups. */
+    public static List<String> choices() {
+        return allActions()
+                .flatMap(action -> Stream.of(action.group().toString(), action.name()))
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * @param directory gets the nodes' logs
+     * @param seed decides the order of the nodes, and so the node that the neighbours load
+     */
+    public Result run(TestBed bed, Path directory, int rounds, long seed) throws InterruptedException {
+        long begun = System.nanoTime();
+        try (Cluster cluster = bed.secureContainers(3, SETTINGS)) {
+            try {
+                List<Machine> nodes = new ArrayList<>(cluster.machines());
+                Collections.rotate(nodes, Math.floorMod(seed, nodes.size()));
+                var site = new MaintenanceSite(nodes, recorder);
+                progress.accept("is storing the data for its actions");
+                actions.stream().map(MaintenanceAction::prepare).distinct().forEach(prepare -> prepare.accept(site));
+                try (var bystanders = new Bystanders(site)) {
+                    Verdict verdict = performRounds(site, bystanders, rounds);
+                    List<String> groups = actions.stream()
+                            .map(action -> action.group().toString())
+                            .distinct()
+                            .toList();
+                    var plan = new Plan(
+                            NAME,
+                            groups,
+                            Duration.ZERO,
+                            bystanders.count(),
+                            bystanders.rate(),
+                            seed,
+                            BystanderClient.TIMEOUT);
+                    Duration took = Duration.ofNanos(System.nanoTime() - begun);
+                    var outcome = new RunOutcome(
+                            plan,
+                            cluster.describe(),
+                            Checkers.guarantee("bystanders"),
+                            recorder.history(),
+                            verdict,
+                            took);
+                    return new Result(outcome, completed, site.readyAfterMillis());
+                }
+            } catch (FailedCall failure) {
+                throw new ClusterException("the soak could not be set up: " + failure.error(), failure);
+            } finally {
+                RunFiles.logs(directory, cluster);
+            }
+        }
+    }
+
+    private Verdict performRounds(MaintenanceSite site, Bystanders bystanders, int rounds) throws InterruptedException {
+        Verdict evidence = Verdict.valid();
+        bystanders.start();
+        sampleLatency(site, BystanderChecker.BASELINE);
+        try {
+            do {
+                for (MaintenanceAction action : actions) {
+                    bystanders.returnToTarget();
+                    progress.accept(
+                            (completed + 1) + "/" + rounds + ": " + action.name() + ": " + perform(site, action));
+                    if (action.group() == MaintenanceAction.Group.NEIGHBOURS) {
+                        bystanders.returnToTarget();
+                        sampleLatency(site, BystanderChecker.SETTLED);
+                    }
+                }
+                completed++;
+            } while (completed < rounds && judge().answer() != Validity.INVALID);
+        } catch (ClusterException stuck) {
+            evidence = Verdict.unknown(new Finding("not-recovered", "", stuck.getMessage() + "."));
+        }
+        bystanders.finish();
+        return judge().and(evidence);
+    }
+
+    private static String perform(MaintenanceSite site, MaintenanceAction action) {
+        // A restart names its nodes in periods of their own.
+        String node = action.group() == MaintenanceAction.Group.NEIGHBOURS
+                ? site.target().name()
+                : "";
+        return site.period(action.name(), node, () -> {
+            try {
+                return action.perform().apply(site);
+            } catch (FailedCall failure) {
+                site.note(action.name(), BystanderChecker.FAILURE, failure.error());
+                return "failed: " + failure.error();
+            }
+        });
+    }
+
+    private static void sampleLatency(MaintenanceSite site, String period) throws InterruptedException {
+        Thread.sleep(SETTLING);
+        site.note(period, "begin", "");
+        Thread.sleep(SAMPLE);
+        site.note(period, "end", "");
+    }
+
+    private Verdict judge() {
+        return new BystanderChecker().check(recorder.history(), SearchLimits.standard());
+    }
+}
