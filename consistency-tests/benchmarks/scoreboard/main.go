@@ -36,6 +36,9 @@ var tasks = map[string]func(){
 	"hold-etcd":      func() { holdWatches(idleEtcdWatches()) },
 	"hold-keys":      func() { holdWatches(keyAPI.idleWatch) },
 	"hold-config":    func() { holdWatches(configAPI.idleWatch) },
+	"write-history":  writeHistory,
+	"resume-etcd":    func() { resumeWatches(resumingEtcdWatches()) },
+	"resume-keys":    func() { resumeWatches(resumingKeyWatch) },
 }
 
 func must[T any](result T, err error) T {

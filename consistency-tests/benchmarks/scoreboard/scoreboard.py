@@ -11,6 +11,7 @@ from pathlib import Path
 from statistics import geometric_mean, median
 
 from clusters import Cluster, Etcd, Parley, create_certificates
+from resuming import report_resumed_watches
 from scaling import report_fan_out, report_further_nodes, report_idle_watches
 
 WARMUP = float(os.environ.get("WARMUP", "20"))
@@ -130,9 +131,9 @@ def run(parley: Parley, clusters: list[Cluster], chosen: list[str]) -> bool:
 
 def choose(arguments: list[str]) -> list[str]:
     """Replaces the groups by their loads, and refuses what cannot be measured."""
-    if "nodes" in arguments:
+    if alone := {"nodes", "resume"} & set(arguments):
         if SECURE or len(arguments) > 1:
-            sys.exit("nodes needs a cluster of its own, so it cannot be combined with other names or with SECURE")
+            sys.exit(f"{min(alone)} needs a cluster of its own, so it cannot be combined with other names or with SECURE")
         return arguments
     names = GROUPS["core"] + GROUPS["extra"]
     if not SECURE:
@@ -158,6 +159,8 @@ def main() -> int:
             if chosen == ["nodes"]:
                 report_further_nodes(parley, WARMUP, WINDOW, ROUNDS)
                 return 0
+            if chosen == ["resume"]:
+                return 0 if report_resumed_watches(parley, ROUNDS) else 1
             return 0 if run(parley, clusters, chosen) else 1
         finally:
             for cluster in clusters:

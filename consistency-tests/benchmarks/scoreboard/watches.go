@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"os"
 	"strings"
-	"sync"
 
 	etcd "go.etcd.io/etcd/client/v3"
 )
@@ -90,18 +89,7 @@ func idleEtcdWatches() func(prefix string) {
 // Opens the idle watches, prints an empty line, and keeps them open until the end of the input. Their prefixes lie between the keys that
 // the loads write, so that a store cannot rule them all out with one comparison.
 func holdWatches(open func(prefix string)) {
-	const workers = 20
-	var group sync.WaitGroup
-	for worker := 0; worker < workers; worker++ {
-		group.Add(1)
-		go func(first int) {
-			defer group.Done()
-			for i := first; i < idleWatches; i += workers {
-				open(key(i*keys/idleWatches) + "/")
-			}
-		}(worker)
-	}
-	group.Wait()
+	inParallel(idleWatches, 20, func(i int) { open(key(i*keys/idleWatches) + "/") })
 	fmt.Println()
 	awaitEndOfInput()
 	os.Exit(0) // A return would first cancel the watches, which they would report as a failure.
