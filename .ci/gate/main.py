@@ -6,12 +6,15 @@ import sys
 from collections.abc import Sequence
 from pathlib import Path
 
-from history import RECENT_HOURS, read_history
 from plan import When, choose, with_needs
 from runner import Result, Runner
-from steps import table
+from steps import SHIFTS, table
 
 CHECKOUT = Path(__file__).resolve().parents[2]
+
+
+def committed_shift() -> int:
+    return int((CHECKOUT / ".ci/shift").read_text())
 
 
 def report(results: Sequence[Result], not_run: str) -> int:
@@ -34,9 +37,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(prog=".ci/run", description="Runs the gate; see docs/contributing.md.", allow_abbrev=False)
     parser.add_argument("steps", nargs="*", metavar="STEP", help="run only these steps, and the steps that they need")
     parser.add_argument("--all", action="store_true", help="run every step, with all seeds, releases, soaks, faults and planted bugs")
-    parser.add_argument(
-        "--since", metavar="COMMIT", help=f"select trials by the changes after COMMIT, not by the last {RECENT_HOURS} hours"
-    )
+    parser.add_argument("--shift", type=int, choices=SHIFTS, help="run the trials of this shift, and not of the shift in .ci/shift")
     parser.add_argument("--list", action="store_true", help="only say which steps would run, and why")
     options = parser.parse_args()
 
@@ -49,7 +50,7 @@ def main() -> int:
     if options.steps or options.all:
         chosen = dict.fromkeys(options.steps or checks, "requested")
     else:
-        chosen = choose(steps, read_history(CHECKOUT, options.since))
+        chosen = choose(steps, SHIFTS[options.shift or committed_shift()])
     reasons = with_needs(steps, chosen)
     selected = [step for step in steps if step.name in reasons]
     not_run = " ".join(name for name in checks if name not in reasons) or "nothing"

@@ -63,12 +63,16 @@ stop_process() { # process id
   wait "$1" || true
 }
 
-# Directs the shared functions to the secure nodes for the rest of the case, and stores the service's configuration.
-prepare_orders() { # dev or cluster
-  build_projects
+# Directs the shared functions to the secure nodes for the rest of the case.
+use_secure_nodes() { # dev or cluster
   start_secure_nodes "$1"
   url=https://127.0.0.1:$((port + 20))
   export PARLEY_ENDPOINT=$url PARLEY_ACCESS_FILE=$logs/nodes/admin.access {PARLEY_CA_FILE,CURL_CA_BUNDLE}="$logs/nodes/pki/ca.pem"
+}
+
+prepare_orders() { # dev or cluster
+  build_projects
+  use_secure_nodes "$1"
   "$parley" config apply docs/examples/orders/config --profiles prod >/dev/null 2>&1
   "$parley" app new orders --profile prod --coordinate orders --out "$logs/orders.access" >/dev/null 2>&1
   put orders/_base/management '{"endpoints.web.exposure.include": "health,env,configprops",
