@@ -10,7 +10,7 @@ import sys
 import time
 import urllib.request
 from abc import ABC, abstractmethod
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
@@ -38,6 +38,10 @@ class Cost:
     rate: float
     node_micros: list[float]  # without the JVM's compilers
     generator_micros: float
+
+
+def cells(values: Iterable[float], digits: int = 0) -> str:
+    return " / ".join(f"{value:.{digits}f}" for value in values)
 
 
 def processor_seconds(process_or_thread: Path) -> float:

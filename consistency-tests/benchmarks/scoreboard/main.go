@@ -79,6 +79,8 @@ func main() {
 	defer cancel()
 	if task, found := tasks[os.Args[2]]; found {
 		task()
+	} else if prepare, found := steadyAPIs[os.Args[2]]; found {
+		measureSteadily(prepare(), window)
 	} else {
 		measure(loads[os.Args[2]], window)
 	}

@@ -6,16 +6,18 @@ import signal
 import sys
 import tempfile
 import time
-from collections.abc import Iterable
 from pathlib import Path
 from statistics import geometric_mean, median
 
-from clusters import Cluster, Etcd, Parley, create_certificates
+from clusters import Cluster, Etcd, Parley, cells, create_certificates
 from resuming import report_resumed_watches
 from scaling import report_fan_out, report_further_nodes, report_idle_watches
+from steady import SITUATIONS, report_steady_traffic
 
 WARMUP = float(os.environ.get("WARMUP", "20"))
 WINDOW = float(os.environ.get("WINDOW", "3"))
+STEADY_WARMUP = float(os.environ.get("WARMUP", "60"))
+STEADY_WINDOW = float(os.environ.get("WINDOW", "50"))
 ROUNDS = int(os.environ.get("ROUNDS", "3"))
 AIM = float(os.environ.get("AIM", "1"))
 PORT = int(os.environ.get("PORT", "8100"))
@@ -47,10 +49,6 @@ GROUPS = {
     "http": ["http-put", "http-get"],
 }
 ALLOWANCES = {"renew-64": 0.7, "renew-stream-64": 0.7}  # Parley replicates a renewal, and etcd does not.
-
-
-def cells(values: Iterable[float], digits: int = 0) -> str:
-    return " / ".join(f"{value:.{digits}f}" for value in values)
 
 
 def report_idle(clusters: list[Cluster], when: str) -> None:
@@ -135,6 +133,10 @@ def choose(arguments: list[str]) -> list[str]:
         if SECURE or len(arguments) > 1:
             sys.exit(f"{min(alone)} needs a cluster of its own, so it cannot be combined with other names or with SECURE")
         return arguments
+    if set(arguments) & {"steady", *SITUATIONS}:
+        if SECURE or set(arguments) - {"steady", *SITUATIONS}:
+            sys.exit("steady traffic needs clusters of its own, so it cannot be combined with other names or with SECURE")
+        return SITUATIONS if "steady" in arguments else arguments
     names = GROUPS["core"] + GROUPS["extra"]
     if not SECURE:
         names += [*GROUPS["http"], "fan-out", "idle-watches", "idle", "restart"]
@@ -161,6 +163,8 @@ def main() -> int:
                 return 0
             if chosen == ["resume"]:
                 return 0 if report_resumed_watches(parley, ROUNDS) else 1
+            if chosen[0] in SITUATIONS:
+                return 0 if report_steady_traffic(clusters, chosen, STEADY_WARMUP, STEADY_WINDOW, ROUNDS) else 1
             return 0 if run(parley, clusters, chosen) else 1
         finally:
             for cluster in clusters:

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bufio"
+	"context"
 	"fmt"
 	"io"
 	"log"
@@ -23,16 +24,22 @@ var (
 )
 
 // Sends a request to the next node.
-func send(method, path, body string) io.ReadCloser {
+func trySend(ctx context.Context, method, path, body string) (io.ReadCloser, error) {
 	node := endpoints[int(serial.Add(1))%len(endpoints)]
 	request := must(http.NewRequestWithContext(ctx, method, "http://"+node+path, strings.NewReader(body)))
 	request.Header.Set("Content-Type", "application/json")
-	response := must(http.DefaultClient.Do(request))
-	if response.StatusCode >= 300 {
-		log.Fatalf("%s %s: %s", method, path, must(io.ReadAll(response.Body)))
+	response, err := http.DefaultClient.Do(request)
+	if err != nil {
+		return nil, err
 	}
-	return response.Body
+	if response.StatusCode >= 300 {
+		defer response.Body.Close()
+		return nil, fmt.Errorf("%s %s: %s", method, path, must(io.ReadAll(response.Body)))
+	}
+	return response.Body, nil
 }
+
+func send(method, path, body string) io.ReadCloser { return must(trySend(ctx, method, path, body)) }
 
 func (api watchAPI) open(parameter, name string) *bufio.Scanner {
 	return bufio.NewScanner(send("GET", api.watchPath+"?"+parameter+"="+name, ""))
