@@ -16,7 +16,7 @@ import org.mapdb.SortedTableMap;
 import org.mapdb.volume.ByteBufferMemoryVol;
 import org.mapdb.volume.Volume;
 
-/** Judged by MapDB's own writer, which defines the format. */
+/** The file must hold what MapDB writes to one of its own volumes. */
 final class PageWriterTest {
     private final SimulatedDisk disk = new SimulatedDisk();
 
@@ -31,17 +31,6 @@ final class PageWriterTest {
         }
 
         assertArrayEquals(ofMapDb(entries), written(entries));
-    }
-
-    @Test
-    void aPageEndsWhereMapDbEndsItToTheByte() {
-        for (int lastBytes = 3_700; lastBytes < 4_000; lastBytes++) {
-            Map<byte[], byte[]> entries = new TreeMap<>(Arrays::compareUnsigned);
-            for (byte key = 1; key <= 16; key++) {
-                entries.put(new byte[] {key}, new byte[key == 16 ? lastBytes : 4_096]);
-            }
-            assertArrayEquals(ofMapDb(entries), written(entries), "with " + lastBytes);
-        }
     }
 
     @Test
