@@ -127,8 +127,10 @@ final class JobRunner implements PeriodicWork {
         try {
             for (Instant now = now(); now.isBefore(due) && !TickPlan.isAhead(position, now); now = now()) {
                 long poll = Math.clamp(shared.idle().get() * POLL_MILLIS_PER_JOB, POLL_MILLIS_MIN, POLL_MILLIS_MAX);
+                // All jobs poll at the same moments, because waking a processor costs more than a poll.
+                long untilPoll = poll - Math.floorMod(now.toEpochMilli(), poll);
                 long left = Duration.between(now, due).toMillis();
-                if (instance.pause(Duration.ofMillis(Math.min(poll, left))) || status().runRequested()) {
+                if (instance.pause(Duration.ofMillis(Math.min(untilPoll, left))) || status().runRequested()) {
                     return;
                 }
             }
