@@ -100,7 +100,7 @@ final class BatchSender {
     }
 
     private boolean isCongested() {
-        return pipeline.isCongested(latency.isDistant());
+        return pipeline.isCongested(latency.isCertainlyDistant());
     }
 
     private boolean isBatchDue(long nowNanos) {

@@ -78,7 +78,22 @@ final class DistantLogTest {
     }
 
     @Test
+    void evenDelaysAfterAQuickAppendProveDistanceOnlyIfTheyLast() {
+        var latency = new LogLatency();
+        latency.record(Duration.ofMillis(3).toNanos());
+        for (int i = 0; i < LogLatency.APPENDS_REMEMBERED; i++) {
+            assertFalse(latency.isCertainlyDistant());
+            latency.record(Duration.ofMillis(200).toNanos());
+        }
+        assertTrue(latency.isCertainlyDistant());
+    }
+
+    @Test
     void largeValuesAreNotPipelinedDeeperThanForANearLog() {
+        // The node has to forget the quick appends of its start.
+        for (int i = 0; i < LogLatency.APPENDS_REMEMBERED; i++) {
+            node.submitted(HandDriven.put("warm-up", "1"));
+        }
         node.weather.delay = Duration.ofSeconds(1);
         long before = node.log.lastIndex();
 
