@@ -1,5 +1,7 @@
 package dev.parley.store.table.file;
 
+import dev.parley.store.data.BinaryReader;
+import dev.parley.store.data.Bytes;
 import dev.parley.store.data.VersionCodec;
 import java.nio.ByteBuffer;
 
@@ -32,6 +34,12 @@ public record StoredValue(ByteBuffer page, int position, int length) {
         byte[] content = new byte[length - 1];
         page.get(position + 1, content);
         return content;
+    }
+
+    /** Reads the content where it lies, which saves a list one copy of each value. */
+    BinaryReader inlineReader() {
+        int start = page.arrayOffset() + position;
+        return new BinaryReader(Bytes.wrap(page.array()), start + 1, start + length);
     }
 
     long spilledOffset() {

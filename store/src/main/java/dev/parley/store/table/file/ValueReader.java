@@ -35,7 +35,7 @@ final class ValueReader implements AutoCloseable {
 
     Version version(long revision, StoredValue stored) {
         if (stored.kind() != StoredValue.SPILLED) {
-            return VersionCodec.decode(revision, Bytes.wrap(stored.inlineContent()));
+            return VersionCodec.decode(revision, stored.inlineReader());
         }
         // Reading the head separately saves a second copy of a large value.
         ByteSource source = sourceOf(stored);
