@@ -95,5 +95,6 @@ def report_resumed_watches(parley: Parley, rounds: int) -> bool:
             )
             delay = slowest_request_during_stop(parley, step)
         print(f"slowest request while their node stops, {api}: {1000 * delay:.0f} ms", flush=True)
-        met &= many <= FACTOR_MAX * few and delay <= DELAY_SECONDS_MAX
+        # Opening a watch costs more than catching up, so only watches that have missed nothing show what the history adds.
+        met &= many <= FACTOR_MAX * many_current and delay <= DELAY_SECONDS_MAX
     return met
