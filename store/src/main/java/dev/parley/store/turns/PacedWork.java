@@ -129,7 +129,11 @@ final class PacedWork {
         boolean interrupted = false;
         try {
             while (state == State.WAITING) {
-                LockSupport.parkNanos(scheduler, CLIENT_CHECK_NANOS);
+                if (isCommitted) {
+                    LockSupport.park(scheduler);
+                } else {
+                    LockSupport.parkNanos(scheduler, CLIENT_CHECK_NANOS);
+                }
                 interrupted |= Thread.interrupted();
                 requireClient();
             }

@@ -210,7 +210,9 @@ final class TurnScheduler {
                 endTurn(work);
             }
         });
-        limitRetained();
+        if (waitingBytes > 0) { // Thousands of streams may be waiting, and none of those can be refused.
+            limitRetained();
+        }
         dispatch();
     }
 

@@ -4,6 +4,7 @@ import dev.parley.store.data.Key;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.RevisionRecord;
 import dev.parley.store.proof.RevisionGap;
+import dev.parley.store.turns.Turns;
 import dev.parley.store.view.ClusterState;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,6 +85,9 @@ public final class WatchCursor {
         long compactionRevision = ClusterState.compactionRevision(view);
         if (next < compactionRevision) {
             return new Step.Gone(compactionRevision);
+        }
+        if (!hasStarted && newest - next >= RECORDS_PER_STEP_MAX) {
+            Turns.take(); // One watch catches up quickly, but thousands resume together when their node stops.
         }
         if (!hasStarted && next <= newest) {
             Optional<RevisionGap> gap = RevisionGap.invalidating(view, next - 1);

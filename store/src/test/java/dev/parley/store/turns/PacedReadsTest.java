@@ -13,6 +13,8 @@ import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.table.TableConfig;
 import dev.parley.store.table.TableStore;
+import dev.parley.store.watch.Watch;
+import dev.parley.store.watch.WatchCursor;
 import java.nio.file.Path;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -58,6 +60,16 @@ final class PacedReadsTest {
                 assertTrue(takesTurn(
                         () -> IntStream.range(0, KEYS).forEach(i -> view.at(Keyspace.KV, Key.of("live/" + i), 1))));
             }
+        }
+    }
+
+    @Test
+    void aWatchThatResumesFarBehindTakesATurnHoweverLittleItReads(@TempDir Path directory) {
+        try (TableStore store = TableStore.open(directory, TableConfig.DEFAULT, Runnable::run, () -> new UUID(1, 1));
+                StateView view = store.view()) {
+            var watch = new Watch(below("quiet/"), Watch.Filter.ALL);
+            assertFalse(takesTurn(() -> new WatchCursor(watch, 99_990).step(view, 100_000)));
+            assertTrue(takesTurn(() -> new WatchCursor(watch, 1).step(view, 100_000)));
         }
     }
 }

@@ -5,22 +5,25 @@ import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.StreamMemory;
 import dev.parley.store.storage.StateView;
+import dev.parley.store.turns.Turns;
 import dev.parley.store.watch.WatchCursor.Step;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** One watch of a WebSocket, on a thread of its own. Ends when it is told to, or when compaction overtakes it. */
-final class SocketWatch implements Runnable {
+final class SocketWatch {
     private final WatchSocket.Parts parts;
     private final WatchId id;
     private final Watcher watcher;
     private final AtomicBoolean over;
     private final Consumer<WatchSocket.Message> sender;
     private final BiConsumer<WatchId, Optional<Problem>> gone;
+    private final CompletableFuture<Void> created = new CompletableFuture<>();
     private long sentNanos;
     private Optional<Problem> problem = Optional.empty();
 
@@ -44,16 +47,21 @@ final class SocketWatch implements Runnable {
         this.gone = gone;
     }
 
+    /** Starts the watch's thread. The result completes when the client has been told of the watch. */
+    CompletableFuture<Void> start() {
+        Thread.ofVirtual().name("parley-watch").start(this::run);
+        return created;
+    }
+
     /** Any thread. */
     void end() {
         over.set(true);
         watcher.wake();
     }
 
-    @Override
-    public void run() {
+    private void run() {
         try (watcher) {
-            note("created");
+            parts.inTurns().execute(this::confirmAndCatchUp);
             while (!watcher.isStopping() && problem.isEmpty()) {
                 parts.inTurns().execute(() -> problem = sendWhatIsThere());
                 Duration silence = Duration.ofNanos(parts.ambient().nanos().getAsLong() - sentNanos);
@@ -69,8 +77,16 @@ final class SocketWatch implements Runnable {
                 }
             }
         } finally {
+            created.complete(null);
             gone.accept(id, problem);
         }
+    }
+
+    private void confirmAndCatchUp() {
+        Turns.take();
+        note("created");
+        created.complete(null);
+        problem = sendWhatIsThere();
     }
 
     private void note(String what) {

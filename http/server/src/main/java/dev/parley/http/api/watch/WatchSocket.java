@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -60,6 +61,12 @@ final class WatchSocket implements WebSocketHandler {
     private final ReentrantLock sending = new ReentrantLock();
     private final AtomicBoolean ended = new AtomicBoolean();
     private volatile Connection connection = new Connection(Optional.empty(), 0);
+
+    /**
+     * A client that reconnects creates all its watches at once. They start one after the other, each in a turn, because together their
+     * threads would occupy every carrier. Only the thread that handles the current message uses this field.
+     */
+    private CompletableFuture<Void> lastStart = CompletableFuture.completedFuture(null);
 
     /** @param heardNanos when the client gave a sign of life */
     private record Connection(Optional<WebSocketSession> session, long heardNanos) {}
@@ -193,7 +200,7 @@ final class WatchSocket implements WebSocketHandler {
             gone(same, problem);
         });
         open.put(id, opened);
-        Thread.ofVirtual().name("parley-watch").start(opened);
+        lastStart = lastStart.thenCompose(previous -> opened.start());
         if (ended.get()) {
             opened.end();
         }

@@ -164,6 +164,20 @@ class WatchSocketTest {
     }
 
     @Test
+    void watchesThatAreCreatedAtOnceStartOneAfterTheOther() {
+        try (Client client = new Client()) {
+            for (int id = 1; id <= 500; id++) {
+                client.send(create("\"id\":" + id + ",\"prefix\":\"a/\""));
+            }
+            for (int id = 1; id <= 500; id++) {
+                JsonNode message = client.next();
+                assertEquals(id, message.get("id").asInt());
+                assertTrue(message.has("created"), message::toString);
+            }
+        }
+    }
+
+    @Test
     void aLedgerIsWatchedFromAnEntryOnBesideKeys() {
         ledger("a");
         ledger("b");
