@@ -348,6 +348,7 @@ final class RequestDispatcher {
                     complete(refused(request, reported));
                 }
                 case Request.ClientGone gone -> {
+                    Turns.take(); // A client that dies leaves all its waiting requests at once.
                     trail.answered(CLIENT_GONE);
                     sender.abort(gone);
                 }
