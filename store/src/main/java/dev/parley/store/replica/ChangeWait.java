@@ -25,8 +25,8 @@ public final class ChangeWait implements AutoCloseable {
     }
 
     /** The time until the clock's next multiple of a period. Waking all waiters together costs much less than waking each on its own. */
-    public static long untilMultiple(long nowNanos, long periodNanos) {
-        return periodNanos - Math.floorMod(nowNanos, periodNanos);
+    public static long untilMultiple(long now, long period) {
+        return period - Math.floorMod(now, period);
     }
 
     public void watch(Keyspace keyspace, Key key) {

@@ -7,6 +7,7 @@ import dev.parley.coordination.process.cron.TickRecords.Recorded;
 import dev.parley.coordination.process.cron.TickRecords.Written;
 import dev.parley.coordination.process.kind.PeriodicWork;
 import dev.parley.coordination.process.kind.ProcessFactory.Instance;
+import dev.parley.store.replica.ChangeWait;
 import dev.parley.store.view.JobStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -127,8 +128,7 @@ final class JobRunner implements PeriodicWork {
         try {
             for (Instant now = now(); now.isBefore(due) && !TickPlan.isAhead(position, now); now = now()) {
                 long poll = Math.clamp(shared.idle().get() * POLL_MILLIS_PER_JOB, POLL_MILLIS_MIN, POLL_MILLIS_MAX);
-                // All jobs poll at the same moments, because waking a processor costs more than a poll.
-                long untilPoll = poll - Math.floorMod(now.toEpochMilli(), poll);
+                long untilPoll = ChangeWait.untilMultiple(now.toEpochMilli(), poll);
                 long left = Duration.between(now, due).toMillis();
                 if (instance.pause(Duration.ofMillis(Math.min(untilPoll, left))) || status().runRequested()) {
                     return;
