@@ -30,6 +30,7 @@ public final class Table implements Layer {
     private final SortedTableMap<byte[], Object> entries;
     private final PageSearch search;
     private final BloomFilter filter;
+    private final RecentCells recentCells = new RecentCells();
 
     /** The last key of a version. Who loads keys in their order asks for those behind it, and need not search for them. */
     private final byte[] lastVersion;
@@ -152,10 +153,13 @@ public final class Table implements Layer {
 
     @Override
     public Optional<CellState> cell(Probe probe) {
-        return filter.mayHold(probe.hash())
-                ? read(() ->
-                        Optional.ofNullable(entries.get(probe.key())).map(stored -> decodeCell((StoredValue) stored)))
-                : Optional.empty();
+        Optional<CellState> state = recentCells.find(probe);
+        if (state.isEmpty() && filter.mayHold(probe.hash())) {
+            state = read(() ->
+                    Optional.ofNullable(entries.get(probe.key())).map(stored -> decodeCell((StoredValue) stored)));
+            state.ifPresent(found -> recentCells.remember(probe, found));
+        }
+        return state;
     }
 
     @Override
