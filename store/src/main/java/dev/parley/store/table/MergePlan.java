@@ -14,6 +14,19 @@ import java.util.Optional;
 record MergePlan(int from, int to) {
     private static final long TIER_ZERO_BYTES = 64 << 10;
 
+    /** A flush that writes this many bytes of large values shows that a heavy load of such values is running. */
+    private static final long HEAVY_VALUES_BYTES = 4 << 20;
+
+    /**
+     * A merge copies and hashes every large value, but only saves searches for their few keys. While large values pour in, tables may
+     * therefore pile up, and one wide merge then does the work of two tiers.
+     *
+     * @param newestValuesBytes the size of the newest table's value file
+     */
+    static boolean canWait(long newestValuesBytes, int count, int countMax) {
+        return newestValuesBytes >= HEAVY_VALUES_BYTES && count < countMax;
+    }
+
     /** @param sizesBytes newest first */
     static Optional<MergePlan> choose(List<Long> sizesBytes, int width, int countMax) {
         int[] tiers = sizesBytes.stream().mapToInt(MergePlan::tier).toArray();

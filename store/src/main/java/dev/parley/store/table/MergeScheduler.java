@@ -121,7 +121,10 @@ final class MergeScheduler {
         List<Long> sizes = reclaimer.others(tables).stream()
                 .map(table -> table.info().totalBytes())
                 .toList();
-        MergePlan.choose(sizes, config.mergeWidth(), config.tablesMax()).ifPresent(plan -> start(tables, plan));
+        long newestValuesBytes = tables.isEmpty() ? 0 : tables.getFirst().info().valuesBytes();
+        if (!MergePlan.canWait(newestValuesBytes, tables.size(), config.tablesMax())) {
+            MergePlan.choose(sizes, config.mergeWidth(), config.tablesMax()).ifPresent(plan -> start(tables, plan));
+        }
     }
 
     private void start(List<Table> tables, MergePlan plan) {

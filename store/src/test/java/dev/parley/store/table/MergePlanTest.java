@@ -56,6 +56,17 @@ final class MergePlanTest {
 
     @Test
     void aGrowingStoreKeepsFewTablesAndRewritesEachByteFewTimes() {
+        double rewrites = rewritesPerByte(0);
+        assertTrue(rewrites < 6, "each byte was rewritten " + rewrites + " times");
+    }
+
+    @Test
+    void aHeavyLoadOfLargeValuesIsRewrittenLessOften() {
+        double ratio = rewritesPerByte(100) / rewritesPerByte(0);
+        assertTrue(ratio < 0.95, "the ratio was " + ratio);
+    }
+
+    private static double rewritesPerByte(int largeValuesPercent) {
         SplittableRandom random = new SplittableRandom(1);
         List<Long> sizes = new ArrayList<>();
         long flushed = 0;
@@ -65,7 +76,7 @@ final class MergePlanTest {
             flushed += size;
             sizes.addFirst(size);
             Optional<MergePlan> plan = MergePlan.choose(sizes, 4, 24);
-            if (plan.isPresent()) {
+            if (plan.isPresent() && !MergePlan.canWait(size * largeValuesPercent / 100, sizes.size(), 24)) {
                 List<Long> chosen = sizes.subList(plan.get().from(), plan.get().to());
                 long sum = chosen.stream().mapToLong(Long::longValue).sum();
                 merged += sum;
@@ -74,6 +85,6 @@ final class MergePlanTest {
             }
             assertTrue(sizes.size() <= 24, "" + sizes);
         }
-        assertTrue(merged < 6 * flushed, "each byte was rewritten " + (double) merged / flushed + " times");
+        return (double) merged / flushed;
     }
 }
