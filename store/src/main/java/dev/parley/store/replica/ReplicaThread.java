@@ -56,6 +56,7 @@ final class ReplicaThread implements AutoCloseable {
     private volatile Optional<Long> stopBy = Optional.empty();
     private volatile Life life = Life.RUNNING;
     private String loggedProblem = "";
+    private long nextTickNanos;
 
     /**
      * Opens the log, which {@link #close} closes. The thread runs from {@link #start} on.
@@ -154,21 +155,8 @@ final class ReplicaThread implements AutoCloseable {
 
     private void run() {
         try {
-            long nextTickNanos = now();
             while (!core.isStopped()) {
-                core.duties().seekLeadership(leadershipWanted);
-                core.duties().retainLog(retainedAbove);
-                stopBy.ifPresent(core::shutdown);
-                inbox.drainTo(core, this::updateTime, REQUESTS_PER_ROUND_MAX);
-                if (now() >= nextTickNanos) {
-                    nextTickNanos = now() + TICK_NANOS;
-                    core.tick();
-                }
-                core.flush();
-                publish(core.status());
-                long tickDueNanos = core.isIdle() ? nextTickNanos - TICK_NANOS + IDLE_TICK_NANOS : nextTickNanos;
-                ReplicaCore.NextFlush next = core.nextFlush();
-                inbox.sleep(Math.min(tickDueNanos, next.dueNanos()) - now(), next.commands(), next.reads());
+                runRound();
             }
             life = Life.STOPPED;
             inbox.drainTo(core, this::updateTime, Integer.MAX_VALUE);
@@ -180,6 +168,23 @@ final class ReplicaThread implements AutoCloseable {
             }
             faults.fault("the replica thread failed unexpectedly", cause);
         }
+    }
+
+    /** This is a method of its own because the JVM compiles the body of an endless loop only after minutes of ordinary traffic. */
+    private void runRound() {
+        core.duties().seekLeadership(leadershipWanted);
+        core.duties().retainLog(retainedAbove);
+        stopBy.ifPresent(core::shutdown);
+        inbox.drainTo(core, this::updateTime, REQUESTS_PER_ROUND_MAX);
+        if (now() >= nextTickNanos) {
+            nextTickNanos = now() + TICK_NANOS;
+            core.tick();
+        }
+        core.flush();
+        publish(core.status());
+        long tickDueNanos = core.isIdle() ? nextTickNanos - TICK_NANOS + IDLE_TICK_NANOS : nextTickNanos;
+        ReplicaCore.NextFlush next = core.nextFlush();
+        inbox.sleep(Math.min(tickDueNanos, next.dueNanos()) - now(), next.commands(), next.reads());
     }
 
     private void publish(ReplicaStatus next) {
