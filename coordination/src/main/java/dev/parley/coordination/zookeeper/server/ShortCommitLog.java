@@ -49,6 +49,16 @@ class ShortCommitLog extends ZKDatabase {
         return appended;
     }
 
+    /**
+     * A server that has lost its leader applies the rest of its log before it votes. ZooKeeper reads the whole newest file to find that
+     * rest, although usually nothing is left.
+     */
+    @Override
+    public long fastForwardDataBase() throws IOException {
+        long applied = getDataTreeLastProcessedZxid();
+        return isInitialized() && appendedZxid == applied ? applied : super.fastForwardDataBase();
+    }
+
     @Override
     public void commit() throws IOException {
         long zxid = appendedZxid;

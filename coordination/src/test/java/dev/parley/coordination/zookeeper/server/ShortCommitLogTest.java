@@ -7,7 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.Request;
 import org.apache.zookeeper.server.RequestRecord;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
@@ -29,6 +32,31 @@ class ShortCommitLogTest {
         Request request = new Request(new TxnHeader(1, 1, id, 0, OpCode.create), change, null);
         request.zxid = id;
         return request;
+    }
+
+    @Test
+    void theLogIsReplayedExactlyWhenATransactionIsUnapplied(@TempDir Path directory) throws IOException {
+        var replays = new AtomicInteger();
+        var storage = new FileTxnSnapLog(directory.toFile(), directory.toFile()) {
+            @Override
+            public long fastForwardFromEdits(DataTree tree, Map<Long, Integer> sessions, PlayBackListener listener)
+                    throws IOException {
+                replays.incrementAndGet();
+                return super.fastForwardFromEdits(tree, sessions, listener);
+            }
+        };
+        ShortCommitLog log = new ShortCommitLog(storage);
+        log.loadDataBase();
+        log.append(create(1, 100));
+        log.commit();
+        replays.set(0);
+
+        assertEquals(1, log.fastForwardDataBase());
+        assertEquals(1, log.fastForwardDataBase());
+
+        assertEquals(100, log.getNode("/entry").getData().length);
+        assertEquals(1, replays.get());
+        storage.close();
     }
 
     /** Large writes in a row would otherwise fill the heap. */
