@@ -45,6 +45,7 @@ public final class TrainCommand extends BaseCommand implements Runnable {
     private static final int REQUESTS = 20;
     private static final int ROUNDS = 3;
     private static final int CONNECTIONS = 64;
+    private static final int INSTANCES = 200;
     private static final int KEYS = 20_000;
     private static final int PODS = 1_000;
     private static final int VALUE_BYTES = 128;
@@ -95,10 +96,9 @@ public final class TrainCommand extends BaseCommand implements Runnable {
             Bench.run(kubernetes.withKeys(PODS), round, System::nanoTime);
             long end = System.nanoTime() + plan.duration().toNanos();
             Bench.run(plan.with(Workload.BULK, 2, plan.duration().dividedBy(3)), round, System::nanoTime);
-            while (System.nanoTime() - end < 0) {
-                coordinate(endpoint);
-            }
+            coordinateUntil(endpoint, end);
         }
+        Bench.run(plan.with(Workload.FLEET, INSTANCES, time.dividedBy(5)), 0, System::nanoTime);
         WatchRun.run(
                 new WatchBench.Plan(List.of(address), CONNECTIONS, false, 100, Duration.ofSeconds(1), BenchAccess.OPEN),
                 System::nanoTime,
@@ -116,6 +116,8 @@ public final class TrainCommand extends BaseCommand implements Runnable {
             putAndGet(plan.by(Protocol.GRPC), CONNECTIONS);
             // A single client makes the most log entries and read indexes, whose code would otherwise not count as hot.
             putAndGet(plan.by(Protocol.GRPC), 1);
+            // Only in a cluster does a change of the configuration need votes, and questions to the other nodes.
+            coordinateUntil(Endpoint.at(nodes.url()), System.nanoTime() + time.toNanos() / 2);
         }
     }
 
@@ -136,6 +138,7 @@ public final class TrainCommand extends BaseCommand implements Runnable {
                 if (time.isPositive()) {
                     putAndGet(plan(node.addresses(), time.dividedBy(2), access), CONNECTIONS);
                     repeatHandshakes(node.address(), access.tls().orElseThrow(), time);
+                    ResumedWatches.repeat(node.url(), access, time);
                 }
             }
         } catch (IOException | GeneralSecurityException failure) {
@@ -192,8 +195,14 @@ public final class TrainCommand extends BaseCommand implements Runnable {
                 access);
     }
 
+    private void coordinateUntil(Endpoint endpoint, long endNanos) {
+        while (System.nanoTime() - endNanos < 0) {
+            coordinate(endpoint);
+        }
+    }
+
     private void coordinate(Endpoint endpoint) {
-        send(endpoint, "PUT", "/v1/config/train", "1");
+        send(endpoint, "PUT", "/v1/config/train?applied=majority", "1");
         endpoint.get(terminal, "/v1/config/train");
         var granted = send(endpoint, "POST", "/v1/locks/train", "{\"owner\":\"train\",\"ttl\":\"10s\"}");
         send(endpoint, "DELETE", "/v1/locks/train/holders/" + granted.json().path("token"), "");

@@ -4,6 +4,7 @@ import java.net.InetSocketAddress;
 import java.net.http.HttpRequest;
 import java.nio.channels.SocketChannel;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
@@ -18,7 +19,11 @@ public record BenchAccess(String header, Optional<SSLContext> tls) {
     public static final BenchAccess OPEN = new BenchAccess("", Optional.empty());
 
     void addTo(HttpRequest.Builder request) {
-        header.lines().map(line -> line.split(": ", 2)).forEach(field -> request.header(field[0], field[1]));
+        forEachHeader(request::header);
+    }
+
+    public void forEachHeader(BiConsumer<String, String> nameAndValue) {
+        header.lines().map(line -> line.split(": ", 2)).forEach(field -> nameAndValue.accept(field[0], field[1]));
     }
 
     Wire over(SocketChannel channel, InetSocketAddress target) {
