@@ -371,10 +371,10 @@ final class LauncherTest {
     void aNodeStartsWithASmallHeapUnlessTheUserChoseItsSizeOrCollector() throws Exception {
         jar();
 
-        assertTrue(words("", "node").contains("-XX:NewSize=16m"));
-        assertTrue(words("-Xmx512m", "node").contains("-XX:NewSize=16m"));
-        assertFalse(words("-Xms2g", "node").contains("-XX:NewSize=16m"));
-        assertFalse(words("-XX:+UseG1GC", "node").contains("-XX:NewSize=16m"));
+        assertTrue(words("", "node").contains("-XX:NewSize=48m"));
+        assertTrue(words("-Xmx512m", "node").contains("-XX:NewSize=48m"));
+        assertFalse(words("-Xms2g", "node").contains("-XX:NewSize=48m"));
+        assertFalse(words("-XX:+UseG1GC", "node").contains("-XX:NewSize=48m"));
     }
 
     @Test

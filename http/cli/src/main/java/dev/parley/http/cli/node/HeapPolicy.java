@@ -10,9 +10,9 @@ import java.util.Optional;
 /**
  * Decides when a node's heap needs a full collection, which is the only time at which the serial collector resizes the heap.
  *
- * <p>Even an idle node soon occupies its whole young generation, so the launcher starts it with a few megabytes. That generation
- * {@linkplain Action#EXPAND expands} to its working size as soon as a load fills it often, and {@linkplain Action#SHRINK shrinks} again
- * after a quiet minute.
+ * <p>Even an idle node soon occupies its whole young generation, so the launcher makes that generation just large enough for a few hundred
+ * requests a second. The generation {@linkplain Action#EXPAND expands} to its working size as soon as a heavier load fills it often, and
+ * {@linkplain Action#SHRINK shrinks} again after a minute without such a load.
  *
  * <p>Log entries and memtables live for seconds, so they die in the old generation. The serial collector does not collect that generation
  * before it has reached its largest size, and no option of the JVM changes this. A busy node would therefore occupy gigabytes of garbage,
@@ -32,11 +32,14 @@ final class HeapPolicy {
     private static final long WAIT_AFTER_RISKY_PAUSE_NANOS = Duration.ofHours(1).toNanos();
     private static final long YOUNG_WINDOW_NANOS = Duration.ofSeconds(2).toNanos();
     private static final int YOUNG_PAUSE_PERCENT_MAX = 25;
-    private static final int BUSY_COLLECTIONS_PER_WINDOW = 3;
+    private static final int BUSY_COLLECTIONS_PER_WINDOW = 6;
     private static final long QUIET_NANOS = Duration.ofMinutes(1).toNanos();
 
-    /** A start alone fills the initial young generation nearly this often, which is no sign of load. */
-    private static final int COLLECTIONS_OF_A_START = 5;
+    /** This rate of allocation is far below the rate that expands the young generation, so the sizes do not alternate. */
+    private static final long QUIET_BYTES_PER_SECOND = 16L << 20;
+
+    /** A start that replays the log can fill the initial young generation this often, which is no sign of load. */
+    private static final int COLLECTIONS_OF_A_START = 12;
 
     /** With more in the old generation, shrinking and expanding again would cause long pauses. */
     private static final long SHRINKABLE_OLD_BYTES_MAX = 256L << 20;
@@ -69,6 +72,7 @@ final class HeapPolicy {
     private final List<Sample> window = new ArrayList<>();
     private final Map<Action, Long> notBeforeNanos = new EnumMap<>(Action.class);
     private long quietSinceNanos;
+    private long collectedAtNanos;
     private boolean hasShrunk;
 
     HeapPolicy(Sizes sizes) {
@@ -76,9 +80,7 @@ final class HeapPolicy {
     }
 
     Optional<Action> next(Sample now) {
-        if (window.isEmpty() || window.getLast().youngCollections() != now.youngCollections()) {
-            quietSinceNanos = now.atNanos();
-        }
+        observeLoad(now);
         window.add(now);
         while (window.size() > 1 && now.atNanos() - window.get(1).atNanos() >= YOUNG_WINDOW_NANOS) {
             window.removeFirst();
@@ -95,9 +97,23 @@ final class HeapPolicy {
             return Optional.empty();
         }
         if (holdsMuchGarbage(now)) {
-            return Optional.of(Action.COLLECT);
+            // Ordinary traffic leaves garbage too, which is no reason for a larger young generation.
+            return Optional.of(isSmall && !isBusy(now) ? Action.SHRINK : Action.COLLECT);
         }
         return isWorthShrinking(now) ? Optional.of(Action.SHRINK) : Optional.empty();
+    }
+
+    private void observeLoad(Sample now) {
+        if (window.isEmpty()) {
+            quietSinceNanos = now.atNanos();
+            collectedAtNanos = now.atNanos();
+        } else if (window.getLast().youngCollections() != now.youngCollections()) {
+            double seconds = (now.atNanos() - collectedAtNanos) / 1e9;
+            if (now.youngBytes() > seconds * QUIET_BYTES_PER_SECOND) {
+                quietSinceNanos = now.atNanos();
+            }
+            collectedAtNanos = now.atNanos();
+        }
     }
 
     long workingYoungBytes() {

@@ -35,11 +35,11 @@ final class HeapPolicyTest {
     @Test
     void aLoadExpandsTheYoungGenerationButAStartOrATrickleDoesNot() {
         assertEquals(NOTHING, withYoung(0, 16, 0));
-        assertEquals(NOTHING, withYoung(1_000, 16, 5));
+        assertEquals(NOTHING, withYoung(1_000, 16, 12));
         for (int second = 2; second <= 10; second++) {
-            assertEquals(NOTHING, withYoung(second * 1_000L, 16, 4 + second));
+            assertEquals(NOTHING, withYoung(second * 1_000L, 16, 11 + second));
         }
-        assertEquals(EXPAND, withYoung(10_500, 16, 17));
+        assertEquals(EXPAND, withYoung(10_500, 16, 27));
         assertEquals(NOTHING, withYoung(11_000, 200, 30));
     }
 
@@ -47,19 +47,20 @@ final class HeapPolicyTest {
     void slowYoungCollectionsExpandTheHeapOnlyAfterTheStart() {
         assertEquals(NOTHING, withYoung(0, 16, 3));
         assertEquals(NOTHING, policy.next(new Sample(2_000 * MILLISECOND, 0, 0, 16 * MIB, 4, 600 * MILLISECOND)));
-        assertEquals(EXPAND, policy.next(new Sample(4_000 * MILLISECOND, 0, 0, 16 * MIB, 6, 1_200 * MILLISECOND)));
+        assertEquals(EXPAND, policy.next(new Sample(4_000 * MILLISECOND, 0, 0, 16 * MIB, 13, 1_200 * MILLISECOND)));
     }
 
     @Test
     void aQuietMinuteShrinksTheHeapAndTheNextLoadExpandsItAtOnce() {
-        assertEquals(NOTHING, withYoung(0, 224, 50));
-        assertEquals(NOTHING, withYoung(30_000, 224, 51));
-        assertEquals(NOTHING, withYoung(89_000, 224, 51));
+        assertEquals(NOTHING, withYoung(0, 224, 48));
+        assertEquals(NOTHING, withYoung(25_000, 224, 49));
+        assertEquals(NOTHING, withYoung(30_000, 224, 50));
+        assertEquals(NOTHING, withYoung(89_000, 224, 51), "rare collections are ordinary traffic");
         assertEquals(SHRINK, withYoung(90_000, 224, 51));
         policy.done(Action.SHRINK, 90_000 * MILLISECOND, 90_600 * MILLISECOND);
 
         assertEquals(NOTHING, withYoung(91_000, 16, 51));
-        assertEquals(EXPAND, withYoung(91_500, 16, 55));
+        assertEquals(EXPAND, withYoung(91_500, 16, 58));
     }
 
     @Test
@@ -80,6 +81,11 @@ final class HeapPolicyTest {
     void aLittleGarbageIsNotWorthAPause() {
         assertEquals(NOTHING, withOld(0, 100, 20));
         assertEquals(COLLECT, withOld(500, 120, 20));
+    }
+
+    @Test
+    void theGarbageOfOrdinaryTrafficDoesNotEnlargeTheYoungGeneration() {
+        assertEquals(SHRINK, policy.next(new Sample(0, 120 * MIB, 20 * MIB, 48 * MIB, 500, 0)));
     }
 
     @Test
