@@ -70,7 +70,8 @@ final class SoakCommand implements Callable<Integer> {
             names = "--actions",
             split = ",",
             paramLabel = "NAME",
-            description = "Limit the soak test maintenance to restarts, neighbours, or single actions. Default: all.")
+            description = "What the soak test maintenance performs: restarts, neighbours, pairs, or actions by name."
+                    + " Default: restarts and neighbours.")
     private List<String> actions = List.of();
 
     @Option(names = "--out", paramLabel = "FILE.md", description = "Write the table of results to this file as well.")
@@ -91,6 +92,7 @@ final class SoakCommand implements Callable<Integer> {
         if (!actions.isEmpty() && !names.contains(MaintenanceRun.NAME)) {
             throw Usage.error(spec, "--actions requires --only " + MaintenanceRun.NAME);
         }
+        Usage.check(spec, () -> new MaintenanceRun(actions, line -> {}));
         if (rounds != null && rounds < 1) {
             throw Usage.error(spec, "--rounds must be at least 1");
         }

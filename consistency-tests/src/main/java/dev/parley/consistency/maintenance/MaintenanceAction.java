@@ -16,7 +16,8 @@ record MaintenanceAction(
         String name, Group group, Consumer<MaintenanceSite> prepare, Function<MaintenanceSite, String> perform) {
     enum Group {
         RESTARTS,
-        NEIGHBOURS;
+        NEIGHBOURS,
+        PAIRS;
 
         @Override
         public String toString() {

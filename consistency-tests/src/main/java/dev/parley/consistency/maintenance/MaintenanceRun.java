@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -45,18 +46,27 @@ public final class MaintenanceRun {
     private final Recorder recorder = new Recorder();
     private int completed;
 
-    /** @param chosen some of {@link #choices}; none for all actions */
+    /** @param chosen some of {@link #choices}; none for all single actions */
     public MaintenanceRun(List<String> chosen, Consumer<String> progress) {
         this.actions = allActions()
-                .filter(action -> chosen.isEmpty()
+                .filter(action -> (chosen.isEmpty() && !isPair(action))
                         || chosen.contains(action.name())
                         || chosen.contains(action.group().toString()))
                 .toList();
         this.progress = progress;
+        if (actions.stream().map(MaintenanceRun::isPair).distinct().count() > 1) {
+            throw new IllegalArgumentException(
+                    "pairs cannot be combined with single actions, because a compaction would delete their data");
+        }
+    }
+
+    private static boolean isPair(MaintenanceAction action) {
+        return action.group() == MaintenanceAction.Group.PAIRS;
     }
 
     private static Stream<MaintenanceAction> allActions() {
-        return Stream.concat(RestartActions.all().stream(), NeighbourActions.all().stream());
+        return Stream.of(RestartActions.all(), NeighbourActions.all(), PairActions.all())
+                .flatMap(List::stream);
     }
 
     /** Returns the names of the actions and of their groups. */
@@ -69,7 +79,7 @@ public final class MaintenanceRun {
 
     /**
      * @param directory gets the nodes' logs
-     * @param seed decides the order of the nodes, and so the node that the neighbours load
+     * @param seed decides the order of the pairs and of the nodes, and so the node that the neighbours load
      */
     public Result run(TestBed bed, Path directory, int rounds, long seed) throws InterruptedException {
         long begun = System.nanoTime();
@@ -79,9 +89,9 @@ public final class MaintenanceRun {
                 Collections.rotate(nodes, Math.floorMod(seed, nodes.size()));
                 var site = new MaintenanceSite(nodes, recorder);
                 progress.accept("is storing the data for its actions");
-                actions.stream().map(MaintenanceAction::prepare).distinct().forEach(prepare -> prepare.accept(site));
+                actions.forEach(site::prepareOnce);
                 try (var bystanders = new Bystanders(site)) {
-                    Verdict verdict = performRounds(site, bystanders, rounds);
+                    Verdict verdict = performRounds(site, bystanders, rounds, new Random(seed));
                     List<String> groups = actions.stream()
                             .map(action -> action.group().toString())
                             .distinct()
@@ -112,13 +122,14 @@ public final class MaintenanceRun {
         }
     }
 
-    private Verdict performRounds(MaintenanceSite site, Bystanders bystanders, int rounds) throws InterruptedException {
+    private Verdict performRounds(MaintenanceSite site, Bystanders bystanders, int rounds, Random random)
+            throws InterruptedException {
         Verdict evidence = Verdict.valid();
         bystanders.start();
         sampleLatency(site, BystanderChecker.BASELINE);
         try {
             do {
-                for (MaintenanceAction action : actions) {
+                for (MaintenanceAction action : drawRound(random)) {
                     bystanders.returnToTarget();
                     progress.accept(
                             (completed + 1) + "/" + rounds + ": " + action.name() + ": " + perform(site, action));
@@ -133,7 +144,24 @@ public final class MaintenanceRun {
             evidence = Verdict.unknown(new Finding("not-recovered", "", stuck.getMessage() + "."));
         }
         bystanders.finish();
-        return judge().and(evidence);
+        return judge().and(evidence).and(loggedErrors(site));
+    }
+
+    private List<MaintenanceAction> drawRound(Random random) {
+        List<MaintenanceAction> round = new ArrayList<>(actions);
+        if (round.stream().allMatch(MaintenanceRun::isPair)) {
+            Collections.shuffle(round, random);
+        }
+        return round;
+    }
+
+    private static Verdict loggedErrors(MaintenanceSite site) {
+        return site.nodes().stream()
+                .flatMap(node -> node.searchLog("level=ERROR").stream()
+                        .limit(1)
+                        .map(line -> new Finding("logged-error", "", node.name() + " logged an error: " + line)))
+                .map(finding -> Verdict.invalid(List.of(finding)))
+                .reduce(Verdict.valid(), Verdict::and);
     }
 
     private static String perform(MaintenanceSite site, MaintenanceAction action) {

@@ -10,8 +10,11 @@ import dev.parley.consistency.run.Recorder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** The cluster as the actions see it. Thread-safe. */
@@ -25,6 +28,7 @@ final class MaintenanceSite {
     private final Recorder recorder;
     private final String neighbourToken;
     private final List<Long> readyAfterMillis = new CopyOnWriteArrayList<>();
+    private final Set<Consumer<MaintenanceSite>> preparations = ConcurrentHashMap.newKeySet();
     private volatile String restarting = "";
 
     MaintenanceSite(List<Machine> nodes, Recorder recorder) {
@@ -55,6 +59,13 @@ final class MaintenanceSite {
                             admin.send("POST", "/v1/access/tokens", Map.of(), "{\"user\":\"" + name + "\"}"))
                     .member("token")
                     .asText();
+        }
+    }
+
+    /** Stores the data of an action, unless another action has the same preparation and came first. */
+    void prepareOnce(MaintenanceAction action) {
+        if (preparations.add(action.prepare())) {
+            action.prepare().accept(this);
         }
     }
 
