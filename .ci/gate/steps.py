@@ -21,7 +21,8 @@ NO_SKIPS = "2>&1 | awk '{ print; fflush() } /^Skipping / { skipped = 1 } END { e
 SHIFTS = {
     1: ("laptop", "manual", "packages", "testcontainers"),
     2: ("tests", "browser", "chart", "compose", "kubelet"),
-    3: ("tests", "apps", "clients", "company", "kubernetes", "libraries"),
+    3: ("tests", "clients", "company", "kubernetes"),
+    4: ("tests", "apps", "libraries"),
 }
 
 
