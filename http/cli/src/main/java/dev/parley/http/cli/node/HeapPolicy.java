@@ -11,7 +11,7 @@ import java.util.Optional;
  * Decides when a node's heap needs a full collection, which is the only time at which the serial collector resizes the heap.
  *
  * <p>Even an idle node soon occupies its whole young generation, so the launcher makes that generation just large enough for a few hundred
- * requests a second. The generation {@linkplain Action#EXPAND expands} to its working size as soon as a heavier load fills it often, and
+ * requests a second. The generation {@linkplain Action#EXPAND expands} to its working size when a heavier load keeps filling it, and
  * {@linkplain Action#SHRINK shrinks} again after a minute without such a load.
  *
  * <p>Log entries and memtables live for seconds, so they die in the old generation. The serial collector does not collect that generation
@@ -32,8 +32,11 @@ final class HeapPolicy {
     private static final long WAIT_AFTER_RISKY_PAUSE_NANOS = Duration.ofHours(1).toNanos();
     private static final long YOUNG_WINDOW_NANOS = Duration.ofSeconds(2).toNanos();
     private static final int YOUNG_PAUSE_PERCENT_MAX = 25;
-    private static final int BUSY_COLLECTIONS_PER_WINDOW = 6;
+    private static final int BUSY_COLLECTIONS_PER_WINDOW = 3;
     private static final long QUIET_NANOS = Duration.ofMinutes(1).toNanos();
+
+    /** A merge of tables allocates as fast as a heavy load, but usually ends before a larger heap could repay its pauses. */
+    private static final long LASTING_LOAD_NANOS = Duration.ofSeconds(10).toNanos();
 
     /** This rate of allocation is far below the rate that expands the young generation, so the sizes do not alternate. */
     private static final long QUIET_BYTES_PER_SECOND = 16L << 20;
@@ -73,6 +76,7 @@ final class HeapPolicy {
     private final Map<Action, Long> notBeforeNanos = new EnumMap<>(Action.class);
     private long quietSinceNanos;
     private long collectedAtNanos;
+    private long busySinceNanos;
     private boolean hasShrunk;
 
     HeapPolicy(Sizes sizes) {
@@ -84,6 +88,9 @@ final class HeapPolicy {
         window.add(now);
         while (window.size() > 1 && now.atNanos() - window.get(1).atNanos() >= YOUNG_WINDOW_NANOS) {
             window.removeFirst();
+        }
+        if (recentCollections(now) < BUSY_COLLECTIONS_PER_WINDOW) {
+            busySinceNanos = now.atNanos();
         }
         boolean isSmall = isBelowWorkingSize(now.youngBytes());
         if (isSmall && isBusy(now) && isAllowed(Action.EXPAND, now)) {
@@ -130,9 +137,12 @@ final class HeapPolicy {
     }
 
     private boolean isBusy(Sample now) {
-        long earlier = Math.max(window.getFirst().youngCollections(), COLLECTIONS_OF_A_START);
-        long recent = now.youngCollections() - earlier;
-        return recent >= BUSY_COLLECTIONS_PER_WINDOW || (recent > 0 && areYoungCollectionsCostly(now));
+        return now.atNanos() - busySinceNanos >= LASTING_LOAD_NANOS
+                || (recentCollections(now) > 0 && areYoungCollectionsCostly(now));
+    }
+
+    private long recentCollections(Sample now) {
+        return now.youngCollections() - Math.max(window.getFirst().youngCollections(), COLLECTIONS_OF_A_START);
     }
 
     private boolean areYoungCollectionsCostly(Sample now) {

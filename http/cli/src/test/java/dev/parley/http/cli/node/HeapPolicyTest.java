@@ -39,8 +39,24 @@ final class HeapPolicyTest {
         for (int second = 2; second <= 10; second++) {
             assertEquals(NOTHING, withYoung(second * 1_000L, 16, 11 + second));
         }
-        assertEquals(EXPAND, withYoung(10_500, 16, 27));
-        assertEquals(NOTHING, withYoung(11_000, 200, 30));
+        assertLoadExpandsAfterTenSeconds(10_000, 21);
+        assertEquals(NOTHING, withYoung(21_000, 200, 70));
+    }
+
+    private void assertLoadExpandsAfterTenSeconds(long fromMillis, long collections) {
+        for (int second = 1; second <= 10; second++) {
+            Optional<Action> action = withYoung(fromMillis + second * 1_000L, 16, collections + 4L * second);
+            assertEquals(second < 10 ? NOTHING : EXPAND, action);
+        }
+    }
+
+    @Test
+    void theBurstsOfMergesDoNotExpandTheYoungGeneration() {
+        long collections = 100;
+        for (int second = 0; second < 300; second++) {
+            collections += second % 20 < 4 ? 10 : 0;
+            assertEquals(NOTHING, withYoung(second * 1_000L, 16, collections));
+        }
     }
 
     @Test
@@ -51,7 +67,7 @@ final class HeapPolicyTest {
     }
 
     @Test
-    void aQuietMinuteShrinksTheHeapAndTheNextLoadExpandsItAtOnce() {
+    void aQuietMinuteShrinksTheHeapAndTheNextLoadExpandsItAgain() {
         assertEquals(NOTHING, withYoung(0, 224, 48));
         assertEquals(NOTHING, withYoung(25_000, 224, 49));
         assertEquals(NOTHING, withYoung(30_000, 224, 50));
@@ -60,7 +76,7 @@ final class HeapPolicyTest {
         policy.done(Action.SHRINK, 90_000 * MILLISECOND, 90_600 * MILLISECOND);
 
         assertEquals(NOTHING, withYoung(91_000, 16, 51));
-        assertEquals(EXPAND, withYoung(91_500, 16, 58));
+        assertLoadExpandsAfterTenSeconds(91_000, 51);
     }
 
     @Test
