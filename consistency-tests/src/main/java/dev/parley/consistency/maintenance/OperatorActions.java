@@ -73,7 +73,7 @@ final class OperatorActions {
             try {
                 Reply reply = FailedCall.unlessSuccess(admin.save("/v1/backup", file, MaintenanceSite.TIMEOUT));
                 long revision =
-                        reply.header("Parley-Revision").map(Long::parseLong).orElse(0L);
+                        reply.header("parley-revision").map(Long::parseLong).orElse(0L);
                 if (revision < acknowledged) {
                     throw new FailedCall("a backup ended at revision " + revision + ", before " + acknowledged);
                 }
