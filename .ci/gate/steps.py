@@ -17,7 +17,7 @@ QUICK_SUITE = f"{SHORT_LIVED} ./parley consistency suite --quick"
 # The quick suite skips the runs that a machine cannot support, but the gate must not.
 NO_SKIPS = "2>&1 | awk '{ print; fflush() } /^Skipping / { skipped = 1 } END { exit skipped }'"
 
-# The shifts cost about the same. The trial laptop includes ./mvnw verify on JDK 21, so it takes the place of the step tests.
+# The trial laptop includes ./mvnw verify on JDK 21, so it takes the place of the step tests.
 SHIFTS = {
     1: ("laptop", "manual", "packages", "testcontainers"),
     2: ("tests", "browser", "chart", "compose", "kubelet"),

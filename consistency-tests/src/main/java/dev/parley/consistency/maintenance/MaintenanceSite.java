@@ -62,7 +62,7 @@ final class MaintenanceSite {
         }
     }
 
-    /** Stores the data of an action, unless another action has the same preparation and came first. */
+    /** Stores the data that an action needs. Data that several actions share is stored only once. */
     void prepareOnce(MaintenanceAction action) {
         if (preparations.add(action.prepare())) {
             action.prepare().accept(this);

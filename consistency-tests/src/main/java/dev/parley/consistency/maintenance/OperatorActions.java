@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** An operator's routine tasks, of which {@link PairActions} makes pairs. The operator calls the target node, and stops only other nodes. */
+/** An operator's routine tasks, for {@link PairActions}. No task stops {@link MaintenanceSite#target}, which the other action is using. */
 final class OperatorActions {
     private static final Duration DRAIN_TIME = Duration.ofSeconds(2);
 

@@ -116,7 +116,7 @@ public final class TrainCommand extends BaseCommand implements Runnable {
             putAndGet(plan.by(Protocol.GRPC), CONNECTIONS);
             // A single client makes the most log entries and read indexes, whose code would otherwise not count as hot.
             putAndGet(plan.by(Protocol.GRPC), 1);
-            // Only in a cluster does a change of the configuration need votes, and questions to the other nodes.
+            // A single node never collects votes, and never asks other nodes whether they have applied a change.
             coordinateUntil(Endpoint.at(nodes.url()), System.nanoTime() + time.toNanos() / 2);
         }
     }
