@@ -52,6 +52,7 @@ final class ReleasedDataDowngradeTest {
             Path backup = directory.resolve("backup");
             first.download("/v1/backup", backup);
             goBackDuringRollout(cluster);
+            rebuildTables(cluster);
 
             mixed.assertKept();
             upgraded.assertKept();
@@ -71,9 +72,6 @@ final class ReleasedDataDowngradeTest {
             ReleasedDataRollout.start(cluster.client(1), ROLLED_OUT, "2");
             canary.awaitRunning("2-1");
 
-            // Node 3 loses its tables, so the release must also rebuild them from what today's build has written.
-            cluster.node(3).stop();
-            Files.move(directory.resolve("n3/tables"), directory.resolve("n3-tables"));
             for (int node = NODES; node >= 1; node--) {
                 replace(cluster, node, released, COMMAND);
             }
@@ -83,6 +81,17 @@ final class ReleasedDataDowngradeTest {
             ReleasedDataRollout.assertFinishes(cluster.client(1), ROLLED_OUT, "2");
             assertEquals(List.of("1-1", "2-1"), canary.ran());
         }
+    }
+
+    /**
+     * The release must also rebuild its tables from what today's build has written. No client calls the node meanwhile, because version 1.2
+     * can answer 403 while it replays a time of enforcement. {@code ReplayingNodeTest} covers that case for today's build.
+     */
+    private void rebuildTables(ReleasedDataCluster cluster) throws IOException {
+        cluster.node(3).stop();
+        Files.move(directory.resolve("n3/tables"), directory.resolve("n3-tables"));
+        replace(cluster, 3, released, COMMAND);
+        cluster.allHoldTheSame("after node 3 has rebuilt its tables");
     }
 
     private void replace(ReleasedDataCluster cluster, int node, String build, String... settings) {

@@ -119,7 +119,7 @@ public final class EtcdFailure extends RuntimeException {
     }
 
     /** This node did not accept the request. */
-    static EtcdFailure of(Refusal why) {
+    public static EtcdFailure of(Refusal why) {
         return switch (why) {
             case NOT_READY, STOPPING -> stopped().passes();
             case NO_QUORUM -> noLeader().passes();

@@ -212,7 +212,8 @@ final class GrpcHandler extends Handler.Abstract {
 
         private void serve(Serving.Stream stream) {
             Runnable atEnd = api.node().watches().whenStopping(() -> exchange.end(EtcdFailure.leaving()));
-            Runnable forget = access.whileAllowed(exchange.scope().caller(), () -> exchange.end(EtcdFailure.denied()));
+            Runnable forget =
+                    access.whileAllowed(exchange.scope().caller(), () -> exchange.end(EtcdFailure.of(access.denial())));
             try {
                 if (stream.lasting()) {
                     Turns.commit();

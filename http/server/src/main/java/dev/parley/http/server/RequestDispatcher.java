@@ -308,8 +308,10 @@ final class RequestDispatcher {
                     if (!answer.isWhole() || isFilteredByHandler()) { // a stream would go on without checks
                         throw Outcomes.refusal(Replica.Refusal.ENFORCEMENT_BEGAN);
                     }
-                } else if (!request.caller().isStillAllowed()) {
-                    throw Outcomes.refusal(Replica.Refusal.NO_RIGHT);
+                } else {
+                    access.lateRefusal(request.caller()).ifPresent(refusal -> {
+                        throw Outcomes.refusal(refusal);
+                    });
                 }
                 return answer;
             } catch (Problem withdrawn) {

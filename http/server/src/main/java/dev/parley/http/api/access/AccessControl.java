@@ -120,6 +120,21 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
         return !caller.isStillAllowed();
     }
 
+    /** Returns why a request that was admitted earlier may not go on, if it may not. */
+    public Optional<Replica.Refusal> lateRefusal(Caller caller) {
+        // The node may catch up at any moment, so the reason must be determined first.
+        Replica.Refusal reason = denial();
+        return caller.isStillAllowed() ? Optional.empty() : Optional.of(reason);
+    }
+
+    /**
+     * Returns what a missing permission means now. A node that replays the log passes through the permissions of the past, and must not deny
+     * anything for good: after a 403, a client gives up and deletes its cached configuration.
+     */
+    public Replica.Refusal denial() {
+        return rights.areCurrent() ? Replica.Refusal.NO_RIGHT : Replica.Refusal.NOT_READY;
+    }
+
     /** Has this node know of a change before whoever asked for it hears of it. */
     <T> Consumer<T> beforeNext(Consumer<T> answered) {
         return answer -> {

@@ -143,9 +143,13 @@ public record CallersReplica(Replica replica, AccessControl access, Caller calle
             return Optional.empty(); // the replica says why
         }
         try (StateView view = newest.get()) {
+            boolean isCurrent = access.denial() == Refusal.NO_RIGHT;
             for (Need need : new CommandNeeds(view, view.position().revision(), caller.user()).of(command)) {
                 caller.trail().about(need);
                 Optional<Permission> missing = access.missing(caller.user(), need, true);
+                if (missing.isPresent() && !isCurrent) {
+                    return Optional.of(new Result.NotApplied(Refusal.NOT_READY));
+                }
                 if (missing.isPresent()) {
                     var denied = new Outcome.Denied(missing.get().toString());
                     return Optional.of(
@@ -175,9 +179,7 @@ public record CallersReplica(Replica replica, AccessControl access, Caller calle
 
     private Optional<Refusal> refusalToRead() {
         try {
-            return caller == Caller.ANYBODY || caller.isStillAllowed()
-                    ? Optional.empty()
-                    : Optional.of(Refusal.NO_RIGHT);
+            return caller == Caller.ANYBODY ? Optional.empty() : access.lateRefusal(caller);
         } catch (DamagedTables reported) {
             return Optional.of(Refusal.NOT_READY);
         }
