@@ -17,6 +17,7 @@ final class LogQuota {
     private static final long STALL_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final long bytesMax;
+    private final LoadThrottle throttle;
     private long bytes;
     private long trimmable;
     private long lastProgressNanos;
@@ -25,6 +26,11 @@ final class LogQuota {
     /** @param bytesMax untrimmed bytes at which the log is full */
     LogQuota(long bytesMax) {
         this.bytesMax = bytesMax;
+        this.throttle = new LoadThrottle(bytesMax);
+    }
+
+    LoadThrottle throttle() {
+        return throttle;
     }
 
     /**

@@ -158,7 +158,11 @@ final class NodeDuties {
                 lead(state, applied, nowNanos, wallMillis);
             }
         }
-        status = new Status(election.epoch(state).orElse(0L), ClusterState.logBytes(state), trimHeldBy(state));
+        List<Member> members = Members.all(state);
+        long trimmed = ClusterState.trimPoint(state);
+        status = new Status(
+                election.epoch(state).orElse(0L), ClusterState.logBytes(state), trimHeldBy(members, trimmed));
+        quota.throttle().update(members, trimmed, nowNanos);
         quota.update(status.logBytes(), Leadership.in(state).isPresent() ? Members.trimmable(state) : 0, nowNanos);
         if (quota.holdsBack() && applied - store.durable().applied().value() >= EARLY_FLUSH_ENTRIES) {
             store.requestFlush();
@@ -176,9 +180,7 @@ final class NodeDuties {
     }
 
     /** Leaves out members whose next entry is trimmed already: they need a snapshot, not the log. */
-    private static List<String> trimHeldBy(MapView state) {
-        List<Member> members = Members.all(state);
-        long trimmed = ClusterState.trimPoint(state);
+    private static List<String> trimHeldBy(List<Member> members, long trimmed) {
         long mostDurable = members.stream().mapToLong(Member::durable).max().orElse(0);
         long neededByAll = mostDurable - Limits.ENTRIES_KEPT_MIN;
         return members.stream()

@@ -63,7 +63,7 @@ final class ProposeQueue {
     }
 
     private boolean isLightOnly(boolean isCongested) {
-        return isCongested || quota.holdsBack();
+        return isCongested || quota.holdsBack() || quota.throttle().holdsBack();
     }
 
     /** Takes a request that somebody waits for, or says why not. */
@@ -152,11 +152,19 @@ final class ProposeQueue {
             ofCluster.removeFirst();
         }
         boolean lightOnly = isLightOnly(isCongested);
+        addClientCommands(batch, lightOnly);
+        if (!lightOnly) {
+            quota.throttle().sent(batch.bytes);
+        }
+        return batch.requests;
+    }
+
+    private void addClientCommands(Batch batch, boolean lightOnly) {
         if (isOrdinaryOverdue && !lightOnly) {
             isOrdinaryOverdue = false;
             ordinary.drainTo(batch::add, false);
             urgent.drainTo(batch::add, false);
-            return batch.requests;
+            return;
         }
         if (!quota.holdsBackUrgent()) {
             urgent.drainTo(batch::add, false);
@@ -164,7 +172,6 @@ final class ProposeQueue {
         if (!quota.holdsBackLight()) {
             isOrdinaryOverdue |= ordinary.drainTo(batch::add, lightOnly);
         }
-        return batch.requests;
     }
 
     private static final class Batch {

@@ -1,6 +1,8 @@
 package dev.parley.store.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.store.command.Command;
 import dev.parley.store.command.EntryCodec;
@@ -10,6 +12,7 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.replica.Replica.Refusal;
+import dev.parley.store.view.Members.Member;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -78,6 +81,54 @@ final class ProposeQueueTest {
         put("loader", 1);
         put("eve", 1);
         assertEquals(List.of("eve"), take(true));
+    }
+
+    private void seeMember(int tables, long durable, long nowNanos) {
+        var member = new Member("n3", new UUID(0, tables), "", EntryCodec.FORMAT_LEVEL, durable);
+        quota.throttle().update(List.of(member), 1_000, nowNanos);
+    }
+
+    /** Returns whether the second of two large writes has to wait. */
+    private boolean isLoadSlowed() {
+        put("loader", LARGE);
+        put("loader", LARGE);
+        assertEquals(List.of("loader"), take(false));
+        return take(false).isEmpty();
+    }
+
+    @Test
+    void aLoadIsSlowedOnlyOnceItHasOutrunASnapshot() {
+        seeMember(1, 10, 0);
+        assertFalse(isLoadSlowed(), "the member is merely away");
+        seeMember(2, 0, 0);
+        assertFalse(isLoadSlowed(), "the member is fetching its first snapshot");
+        seeMember(3, 900, 0);
+        assertTrue(isLoadSlowed());
+
+        put("eve", 1);
+        assertEquals(List.of("eve"), take(false));
+        seeMember(4, 1_000, 0);
+        assertEquals(List.of("loader"), take(false));
+    }
+
+    @Test
+    void aMemberThatStopsAfterItsSnapshotSlowsALoadForALimitedTime() {
+        seeMember(1, 10, 0);
+        seeMember(2, 900, 0);
+        assertTrue(isLoadSlowed());
+        seeMember(2, 900, LoadThrottle.DURATION_MAX.toNanos());
+        assertEquals(List.of("loader"), take(false));
+    }
+
+    @Test
+    void aSlowedLoadMayFillTheLogIn32Seconds() {
+        seeMember(1, 10, 0);
+        seeMember(2, 900, 0);
+        quota.throttle().sent(1_000);
+        seeMember(2, 900, 31_000_000_000L);
+        assertTrue(quota.throttle().holdsBack());
+        seeMember(2, 900, 33_000_000_000L);
+        assertFalse(quota.throttle().holdsBack());
     }
 
     @Test
