@@ -27,7 +27,7 @@ public final class QuorumLines extends Filter<ILoggingEvent> {
 
     @Override
     public FilterReply decide(ILoggingEvent event) {
-        if (isCounterRollover(event.getThrowableProxy())) {
+        if (isCounterRollover(event.getThrowableProxy()) || dumpsTransaction(event)) {
             return FilterReply.DENY;
         }
         // A follower's sending thread reports the end of its connection as a severe error, through another logger.
@@ -39,6 +39,12 @@ public final class QuorumLines extends Filter<ILoggingEvent> {
                 ? TALKATIVE.contains(event.getLoggerName()) && event.getLevel() != Level.ERROR
                 : ENDS.contains(thrown.getClassName());
         return usual ? FilterReply.DENY : FilterReply.NEUTRAL;
+    }
+
+    /** This error quotes users' data, and also occurs in a healthy synchronization. {@code DigestMismatchCounter} reports real mismatches. */
+    private static boolean dumpsTransaction(ILoggingEvent event) {
+        return event.getLoggerName().equals("org.apache.zookeeper.server.DataTree")
+                && event.getMessage().startsWith("First digest mismatch");
     }
 
     /** ZooKeeper calls this routine event a severe error. {@code ServingMember} logs an accurate line instead. */

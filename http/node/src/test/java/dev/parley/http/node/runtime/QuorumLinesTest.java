@@ -38,6 +38,20 @@ final class QuorumLinesTest {
     }
 
     @Test
+    void aTransactionWithAnotherDigestIsNotDumped() {
+        String logger = "org.apache.zookeeper.server.DataTree";
+        var dump = new LoggingEvent(
+                "",
+                new LoggerContext().getLogger(logger),
+                Level.ERROR,
+                "First digest mismatch on txn: {}",
+                null,
+                new Object[0]);
+        assertEquals(FilterReply.DENY, new QuorumLines().decide(dump));
+        assertEquals(FilterReply.NEUTRAL, reply(logger, Level.ERROR, null));
+    }
+
+    @Test
     void whatKeepsServersFromEachOtherIsLogged() {
         assertEquals(
                 FilterReply.NEUTRAL, reply(SERVERS + "QuorumCnxManager", Level.WARN, new UnknownHostException("n2")));
