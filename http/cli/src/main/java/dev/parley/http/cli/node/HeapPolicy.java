@@ -38,6 +38,9 @@ final class HeapPolicy {
     /** A merge of tables allocates as fast as a heavy load, but usually ends before a larger heap could repay its pauses. */
     private static final long LASTING_LOAD_NANOS = Duration.ofSeconds(10).toNanos();
 
+    /** Unlike a merge, an arriving fleet keeps what it allocates, so a later expansion would pause the node for much longer. */
+    private static final long PROMOTED_BYTES_PER_WINDOW = 24L << 20;
+
     /** This rate of allocation is far below the rate that expands the young generation, so the sizes do not alternate. */
     private static final long QUIET_BYTES_PER_SECOND = 16L << 20;
 
@@ -138,7 +141,9 @@ final class HeapPolicy {
 
     private boolean isBusy(Sample now) {
         return now.atNanos() - busySinceNanos >= LASTING_LOAD_NANOS
-                || (recentCollections(now) > 0 && areYoungCollectionsCostly(now));
+                || (recentCollections(now) > 0 && areYoungCollectionsCostly(now))
+                || (recentCollections(now) >= BUSY_COLLECTIONS_PER_WINDOW
+                        && now.oldBytes() - window.getFirst().oldBytes() >= PROMOTED_BYTES_PER_WINDOW);
     }
 
     private long recentCollections(Sample now) {

@@ -60,6 +60,12 @@ final class HeapPolicyTest {
     }
 
     @Test
+    void anArrivingFleetExpandsTheYoungGenerationAtOnce() {
+        assertEquals(NOTHING, withYoung(0, 16, 100));
+        assertEquals(EXPAND, policy.next(new Sample(1_000 * MILLISECOND, 60 * MIB, 0, 16 * MIB, 104, 0)));
+    }
+
+    @Test
     void slowYoungCollectionsExpandTheHeapOnlyAfterTheStart() {
         assertEquals(NOTHING, withYoung(0, 16, 3));
         assertEquals(NOTHING, policy.next(new Sample(2_000 * MILLISECOND, 0, 0, 16 * MIB, 4, 600 * MILLISECOND)));
