@@ -450,4 +450,45 @@ final class AccessHandlerTest {
                         new AccessCommand.PutToken("t", "ann@example.org", Bytes.EMPTY, 0))
                 .forEach(command -> assertEquals(8, command.sinceLevel(), command::toString));
     }
+
+    private void issueTokens() {
+        enforce();
+        as("ann", new AccessCommand.PutToken("a1", "ann", Bytes.wrap(new byte[32]), 0));
+        as("ann", new AccessCommand.PutToken("o1", "orders", Bytes.wrap(new byte[32]), 0));
+        as("ann", new AccessCommand.PutToken("o2", "orders", Bytes.wrap(new byte[32]), 0));
+    }
+
+    private List<String> tokenIds() {
+        return Access.tokenIds(script.map, script.revision(), token -> true, Integer.MAX_VALUE);
+    }
+
+    @Test
+    void anOrdinaryUserRevokesAllOfTheirOwnTokensAndNobodyElses() {
+        issueTokens();
+        assertEquals(new Outcome.Denied("manage access ann"), as("orders", new AccessCommand.DeleteTokens("ann", "")));
+        as("orders", new AccessCommand.DeleteTokens("orders", ""));
+        assertEquals(List.of("a1"), tokenIds());
+    }
+
+    @Test
+    void aRevocationSparesTheNamedTokenAndIsRefusedIfTheNameIsMistyped() {
+        issueTokens();
+        assertInstanceOf(Outcome.AccessRefused.class, as("ann", new AccessCommand.DeleteTokens("orders", "typo")));
+        assertEquals(List.of("a1", "o1", "o2"), tokenIds());
+        as("ann", new AccessCommand.DeleteTokens("orders", "o2"));
+        assertEquals(List.of("a1", "o2"), tokenIds());
+    }
+
+    @Test
+    void deletingAUserKeepsTheTokensOfOtherUsers() {
+        issueTokens();
+        as("ann", new AccessCommand.DeleteUser("orders"));
+        assertEquals(List.of("a1"), tokenIds());
+    }
+
+    @Test
+    void aUserCannotBeGivenAnUnknownRole() {
+        enforce();
+        assertEquals(new Outcome.AccessUnknown("role", "typo"), user("ann", "bob", "typo"));
+    }
 }

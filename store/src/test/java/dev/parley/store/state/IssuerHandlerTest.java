@@ -242,4 +242,29 @@ final class IssuerHandlerTest {
                         .policy()
                         .exemptUsers());
     }
+
+    @Test
+    void aNewClientSecretReplacesTheOldOne() {
+        stores(issuer(URL, "rotated"));
+        assertEquals("rotated", stored().settings().clientSecret());
+    }
+
+    @Test
+    void anIssuerWithOnlyWorkloadsCanChangeItsUrl() {
+        stores(workload("ci", Map.of("sub", "ci")));
+        stores(issuer("https://other.example", ""));
+    }
+
+    @Test
+    void aWorkloadCannotBeBoundToAnUnknownIssuer() {
+        run(new IssuerCommand.DeleteIssuer("corp"));
+        assertEquals(new Outcome.AccessUnknown("issuer", "corp"), run(workload("ci", Map.of("sub", "ci"))));
+    }
+
+    @Test
+    void aRoleThatNoIssuerGrantsCanBeDeleted() {
+        stores(new AccessCommand.PutRole("unused", new Permissions(List.of())));
+        run(new AccessCommand.DeleteRole("unused"));
+        assertEquals(List.of("admins"), names(Family.ROLE));
+    }
 }

@@ -28,6 +28,7 @@ import dev.parley.store.data.Key;
 import dev.parley.store.data.LockName;
 import dev.parley.store.rollout.Audience;
 import dev.parley.store.view.Access;
+import dev.parley.store.view.ClusterEvents;
 import dev.parley.store.view.ConfigProposal;
 import dev.parley.store.view.ConfigProposals;
 import dev.parley.store.view.Locks;
@@ -307,5 +308,39 @@ final class UserRetirementTest {
     private static Command acquire(String owner, int permits) {
         var lease = new Command.LeaseChoice.Own(Duration.ofMinutes(1));
         return new LockCommand.Acquire(SEMAPHORE, owner, lease, permits, 2, Bytes.EMPTY, true);
+    }
+
+    @Test
+    void aDeletedUserLeavesTheQueueOfEveryLock() {
+        script.run(new LeaderCommand.RaiseFormatLevel(epoch, EntryCodec.LEVEL_OF_WORKERS));
+        admin(role("writers", "write lock *"));
+        var lease = new Command.LeaseChoice.Own(Duration.ofMinutes(1));
+        var locks = List.of(new LockName(LockName.Kind.LOCK, "a"), new LockName(LockName.Kind.LOCK, "b"));
+        for (LockName lock : locks) {
+            var acquire = new LockCommand.Acquire(lock, "owner", lease, 1, 1, Bytes.EMPTY, true);
+            as("lea", acquire);
+            assertInstanceOf(Outcome.LockQueued.class, as("dora", acquire));
+        }
+        admin(new AccessCommand.DeleteUser("dora"));
+        for (LockName lock : locks) {
+            assertEquals(List.of(), Locks.find(script.map, lock).orElseThrow().waiters());
+        }
+    }
+
+    @Test
+    void anExemptRolloutPausesAsSoonAsItsAuthorIsDeleted() {
+        upgrade();
+        var start = new RolloutCommand.ProposeRollout(CHANGE, plan(1, new Audience(10, List.of())));
+        long id = assertInstanceOf(Outcome.Proposed.class, as("deploy", start)).proposal();
+        admin(new AccessCommand.DeleteUser("deploy"));
+        assertEquals(Rollout.State.PAUSED, Rollouts.find(script.map, id).orElseThrow().state());
+    }
+
+    @Test
+    void closingTheReviewOfADeletedAuthorRaisesAnEvent() {
+        upgrade();
+        open("dora");
+        admin(new AccessCommand.DeleteUser("dora"));
+        assertEquals("review_rejected", ClusterEvents.from(script.map, 0).getLast().name());
     }
 }

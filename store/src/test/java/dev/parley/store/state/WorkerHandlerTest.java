@@ -404,4 +404,39 @@ final class WorkerHandlerTest {
         RestoreCleanup.begin(script.map, script.revision() + RevisionGap.SIZE, true);
         assertEquals(List.of(), Workers.all(script.map));
     }
+
+    @Test
+    void aWorkerCannotBeginUnderAnEarlierPlacement() {
+        long earlier = placement("p").token();
+        restartNode();
+        assertInstanceOf(Outcome.Superseded.class, script.run(new WorkerCommand.BeginWorker("p", earlier, 0, URL)));
+    }
+
+    @Test
+    void aLateLeaseReportDoesNotMakeAReplacedTokenValidAgain() {
+        long replaced = begin("p");
+        long current = begin("p");
+        script.run(new WorkerCommand.RecordWorkerLease("p", replaced, URL, grant("")));
+        assertFalse(mayWrite(replaced));
+        assertTrue(mayWrite(current));
+    }
+
+    @Test
+    void aWorkerKeepsItsFirstLeaseUntilItIsForgotten() {
+        long lease = grant("");
+        long token = start("p", lease);
+        script.run(new WorkerCommand.RecordWorkerLease("p", token, URL, grant("")));
+        assertEquals(lease, Workers.find(script.map, "p", token).orElseThrow().lease());
+        script.run(new WorkerCommand.ForgetWorker("p", token));
+        assertEquals(List.of(), Workers.of(script.map, "p"));
+    }
+
+    @Test
+    void aSuccessorWithTheSameLeaseReplacesTheRecordAndKeepsTheLease() {
+        long lease = grant("");
+        long predecessor = start("p", lease);
+        start("p", lease);
+        assertEquals(Optional.empty(), Workers.find(script.map, "p", predecessor));
+        assertTrue(lives(lease));
+    }
 }
