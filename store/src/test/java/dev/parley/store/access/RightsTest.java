@@ -157,7 +157,11 @@ final class RightsTest {
     void theSchemaPermissionAllowsWritingOnlyTheSchemaOfItsApplication() {
         Rights rights = rights("write schema orders/*");
         assertEquals(Optional.empty(), rights.missing(need("write config orders/_schema")));
-        for (String other : List.of("write config billing/_schema", "write config orders/prod/pool", "manage config orders/_schema", "write key orders/_schema")) {
+        for (String other : List.of(
+                "write config billing/_schema",
+                "write config orders/prod/pool",
+                "manage config orders/_schema",
+                "write key orders/_schema")) {
             assertTrue(rights.missing(need(other)).isPresent(), other);
         }
     }

@@ -68,7 +68,11 @@ final class CommandPermissionsTest {
     }
 
     private void allowOnly(String... permissions) {
-        admin(new AccessCommand.PutRole("team", new Permissions(Stream.of(permissions).map(text -> PermissionText.parse(text).orElseThrow()).toList())));
+        admin(new AccessCommand.PutRole(
+                "team",
+                new Permissions(Stream.of(permissions)
+                        .map(text -> PermissionText.parse(text).orElseThrow())
+                        .toList())));
     }
 
     private void assertAllowed(Command command) {
@@ -83,7 +87,8 @@ final class CommandPermissionsTest {
     private static List<Command> etcdWrites(boolean returnsPrevious) {
         Key key = Key.of("k");
         return List.of(
-                EtcdTransaction.of(new Request.Put(key, Optional.of(Bytes.EMPTY), Optional.of(LeaseId.NONE), returnsPrevious)),
+                EtcdTransaction.of(
+                        new Request.Put(key, Optional.of(Bytes.EMPTY), Optional.of(LeaseId.NONE), returnsPrevious)),
                 EtcdTransaction.of(new Request.DeleteRange(KeyRange.single(key), returnsPrevious)));
     }
 
@@ -97,7 +102,8 @@ final class CommandPermissionsTest {
 
     @Test
     void anEtcdComparisonNeedsReadPermission() {
-        var comparison = new EtcdTransaction.Compare.OfValue(KeyRange.single(Key.of("k")), Command.Comparison.Relation.EQUAL, Bytes.EMPTY);
+        var comparison = new EtcdTransaction.Compare.OfValue(
+                KeyRange.single(Key.of("k")), Command.Comparison.Relation.EQUAL, Bytes.EMPTY);
         assertLacks("read key k", new EtcdTransaction(List.of(comparison), List.of(), List.of()));
     }
 
@@ -111,7 +117,8 @@ final class CommandPermissionsTest {
     }
 
     private static Command abandon(LockName name, Lock.Holder holder) {
-        return new LockCommand.Abandon(name, holder.claim().lease(), holder.claim().owner(), holder.ask(), true);
+        return new LockCommand.Abandon(
+                name, holder.claim().lease(), holder.claim().owner(), holder.ask(), true);
     }
 
     @Test
@@ -161,7 +168,8 @@ final class CommandPermissionsTest {
     @Test
     void writingValuesDoesNotIncludeChangingTheirSchema() {
         var ofPrefix = new ConfigCommand.PutSchema(Key.of("orders/"), Bytes.utf8("{}"), 0);
-        var ofApplication = new ProposeChecked(release(put("orders/_schema", "{}")), Optional.empty(), Optional.empty(), script.revision());
+        var ofApplication = new ProposeChecked(
+                release(put("orders/_schema", "{}")), Optional.empty(), Optional.empty(), script.revision());
         allowOnly("write config *");
         assertLacks("manage config orders/*", ofPrefix);
         assertLacks("manage config orders/*", ofApplication);
@@ -174,6 +182,8 @@ final class CommandPermissionsTest {
     void aConditionOnOtherPathsNeedsReadPermissionForThem() {
         allowOnly("write config orders/*");
         var unchanged = new UnchangedSince(List.of(Bytes.utf8("billing/")), script.revision());
-        assertLacks("read config billing/*", new ProposeChecked(CHANGE, Optional.empty(), Optional.of(unchanged), script.revision()));
+        assertLacks(
+                "read config billing/*",
+                new ProposeChecked(CHANGE, Optional.empty(), Optional.of(unchanged), script.revision()));
     }
 }

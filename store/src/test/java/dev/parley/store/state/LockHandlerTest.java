@@ -68,7 +68,8 @@ final class LockHandlerTest {
     }
 
     private Lock.Holder hold(LockName name) {
-        var acquire = new LockCommand.Acquire(name, "a", new LeaseChoice.Own(Duration.ofSeconds(10)), 1, 1, Bytes.EMPTY, false);
+        var acquire = new LockCommand.Acquire(
+                name, "a", new LeaseChoice.Own(Duration.ofSeconds(10)), 1, 1, Bytes.EMPTY, false);
         return assertInstanceOf(Outcome.LockGranted.class, script.run(acquire)).holder();
     }
 
@@ -94,8 +95,10 @@ final class LockHandlerTest {
     @Test
     void aGuardAcceptsOnlyAFenceOfItsOwnLock() {
         script.run(new LockCommand.PutGuard(LOCK.name(), "g", Bytes.utf8("orders/")));
-        for (LockName other : List.of(new LockName(LockName.Kind.LOCK, "other"), new LockName(LockName.Kind.SEMAPHORE, LOCK.name()))) {
-            assertInstanceOf(Outcome.Guarded.class, writeFencedBy(other, hold(other).token()));
+        for (LockName other : List.of(
+                new LockName(LockName.Kind.LOCK, "other"), new LockName(LockName.Kind.SEMAPHORE, LOCK.name()))) {
+            assertInstanceOf(
+                    Outcome.Guarded.class, writeFencedBy(other, hold(other).token()));
         }
         assertInstanceOf(Outcome.Stored.class, writeFencedBy(LOCK, hold(LOCK).token()));
     }
@@ -125,10 +128,16 @@ final class LockHandlerTest {
         var election = new LockName(LockName.Kind.ELECTION, "e");
         Lock.Holder leader = hold(election);
         Bytes value = Bytes.utf8("new");
-        assertInstanceOf(Outcome.NotHolder.class, script.run(new LockCommand.SetCandidateValue(election, leader.token() + 1, value)));
+        assertInstanceOf(
+                Outcome.NotHolder.class,
+                script.run(new LockCommand.SetCandidateValue(election, leader.token() + 1, value)));
         script.run(new LockCommand.SetCandidateValue(election, leader.token(), value));
-        assertEquals(List.of(leader.withValue(value)), Locks.find(script.map, election).orElseThrow().holders());
-        assertEquals(Optional.of(leader.withValue(value)), Locks.grant(script.map, election, leader.claim().lease(), "a", script.revision()));
+        assertEquals(
+                List.of(leader.withValue(value)),
+                Locks.find(script.map, election).orElseThrow().holders());
+        assertEquals(
+                Optional.of(leader.withValue(value)),
+                Locks.grant(script.map, election, leader.claim().lease(), "a", script.revision()));
     }
 
     @Test
@@ -146,7 +155,8 @@ final class LockHandlerTest {
         var granted = (Outcome.LeaseGranted) script.run(new LeaseCommand.GrantLease(Duration.ofSeconds(10)));
         var lease = new LeaseChoice.Existing(granted.lease());
         for (int i = 0; i < Limits.CLAIMS_PER_LEASE_MAX; i++) {
-            var acquire = new LockCommand.Acquire(new LockName(LockName.Kind.LOCK, "l" + i), "a", lease, 1, 1, Bytes.EMPTY, false);
+            var acquire = new LockCommand.Acquire(
+                    new LockName(LockName.Kind.LOCK, "l" + i), "a", lease, 1, 1, Bytes.EMPTY, false);
             assertInstanceOf(Outcome.LockGranted.class, script.run(acquire));
         }
         assertEquals(new Outcome.LimitReached("claims-per-lease", Limits.CLAIMS_PER_LEASE_MAX), ask("a", lease));

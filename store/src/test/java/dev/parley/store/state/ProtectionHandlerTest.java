@@ -53,7 +53,9 @@ final class ProtectionHandlerTest {
     }
 
     private List<String> eventsFrom(long sequence) {
-        return ClusterEvents.from(script.map, sequence).stream().map(ClusterEvents.ClusterEvent::name).toList();
+        return ClusterEvents.from(script.map, sequence).stream()
+                .map(ClusterEvents.ClusterEvent::name)
+                .toList();
     }
 
     private static ProtectedScope.Selection profile(String name) {
@@ -61,7 +63,8 @@ final class ProtectionHandlerTest {
     }
 
     private static Command protection(String approverRole, String exemptUser) {
-        return new ProtectionCommand.Protect(PROD, new ProtectionPolicy(1, List.of(approverRole), List.of(exemptUser), Duration.ZERO));
+        return new ProtectionCommand.Protect(
+                PROD, new ProtectionPolicy(1, List.of(approverRole), List.of(exemptUser), Duration.ZERO));
     }
 
     @Test
@@ -74,11 +77,14 @@ final class ProtectionHandlerTest {
 
     @Test
     void aRolloutKeepsRunningUnderAProtectionThatItSatisfiesAndAFreezeElsewhere() {
-        var start = new RolloutCommand.ProposeRollout(release(put("orders/prod/pool", "2")), plan(1, new Audience(10, List.of())));
+        var start = new RolloutCommand.ProposeRollout(
+                release(put("orders/prod/pool", "2")), plan(1, new Audience(10, List.of())));
         long id = assertInstanceOf(Outcome.Proposed.class, as("ann", start)).proposal();
         admin(protection(Access.ROOT, "ann"));
         admin(new ProtectionCommand.Freeze(profile("dev"), ""));
-        assertEquals(Rollout.State.RUNNING, Rollouts.find(script.map, id).orElseThrow().state());
+        assertEquals(
+                Rollout.State.RUNNING,
+                Rollouts.find(script.map, id).orElseThrow().state());
     }
 
     @Test
@@ -86,9 +92,17 @@ final class ProtectionHandlerTest {
         long first = ClusterEvents.next(script.map);
         admin(protection(Access.ROOT, "ann"));
         admin(new ProtectionCommand.Freeze(PROD, ""));
-        admin(new EmergencyOverride("outage", new ConfigCommand.PutSchema(Key.of("orders/prod/"), Bytes.utf8("{}"), 0)));
+        admin(new EmergencyOverride(
+                "outage", new ConfigCommand.PutSchema(Key.of("orders/prod/"), Bytes.utf8("{}"), 0)));
         admin(new ProtectionCommand.Unfreeze(PROD));
         admin(new ProtectionCommand.Unprotect(PROD));
-        assertEquals(List.of("config_protected", "config_frozen", "config_emergency", "config_unfrozen", "config_unprotected"), eventsFrom(first));
+        assertEquals(
+                List.of(
+                        "config_protected",
+                        "config_frozen",
+                        "config_emergency",
+                        "config_unfrozen",
+                        "config_unprotected"),
+                eventsFrom(first));
     }
 }

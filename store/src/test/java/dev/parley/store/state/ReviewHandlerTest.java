@@ -69,12 +69,17 @@ final class ReviewHandlerTest {
     }
 
     private List<String> eventsFrom(long sequence) {
-        return ClusterEvents.from(script.map, sequence).stream().map(ClusterEvents.ClusterEvent::name).toList();
+        return ClusterEvents.from(script.map, sequence).stream()
+                .map(ClusterEvents.ClusterEvent::name)
+                .toList();
     }
 
     private Outcome open(Optional<ProposeChecked> entries, SchemaEdit... schemas) {
         var effect = new ReviewedChange.Effect(Bytes.utf8("digest"), script.revision());
-        return as("dora", new ReviewCommand.OpenReviewOfEffect(new ReviewedChange(entries, List.of(schemas), "", Optional.of(effect)), 0));
+        return as(
+                "dora",
+                new ReviewCommand.OpenReviewOfEffect(
+                        new ReviewedChange(entries, List.of(schemas), "", Optional.of(effect)), 0));
     }
 
     private Outcome open(Propose proposal) {
@@ -100,13 +105,16 @@ final class ReviewHandlerTest {
     }
 
     private boolean hasSchema(Key prefix) {
-        return script.map.liveAt(Keyspace.CONFIG_SCHEMA, prefix, script.revision()).isPresent();
+        return script.map
+                .liveAt(Keyspace.CONFIG_SCHEMA, prefix, script.revision())
+                .isPresent();
     }
 
     @Test
     void aChangeThatCannotBeAppliedIsRefusedBeforeAnyoneReviewsIt() {
         assertEquals(new Outcome.SchemaUnknown(PREFIX), open(DELETE_SCHEMA));
-        var twoVotes = new Propose(CHANGE.changes(), new Propose.Quorum.Exactly(2), Command.Precondition.NONE, "", 5_000);
+        var twoVotes =
+                new Propose(CHANGE.changes(), new Propose.Quorum.Exactly(2), Command.Precondition.NONE, "", 5_000);
         assertEquals(new Outcome.QuorumImpossible(2, 1), open(twoVotes));
         admin(CHANGE);
         assertInstanceOf(Outcome.PathConflict.class, open(release(put("orders/prod/pool/size", "1"))));
@@ -122,7 +130,8 @@ final class ReviewHandlerTest {
 
     @Test
     void aCheckedApprovalReleasesAChangeToAnApplicationWithASchema() {
-        admin(new ProposeChecked(release(put("orders/_schema", "{}")), Optional.empty(), Optional.empty(), script.revision()));
+        admin(new ProposeChecked(
+                release(put("orders/_schema", "{}")), Optional.empty(), Optional.empty(), script.revision()));
         assertInstanceOf(Outcome.Proposed.class, approve("lea", reviewOf(open(CHANGE))));
     }
 
@@ -137,7 +146,8 @@ final class ReviewHandlerTest {
         long before = script.revision();
         admin(new RolloutCommand.SteerRollout(deleting, Wish.FINISH, ""));
         assertFalse(hasSchema(PREFIX));
-        assertTrue(script.map.revision(before + 1).orElseThrow().changes().stream().anyMatch(change -> change.keyspace() == Keyspace.CONFIG_SCHEMA));
+        assertTrue(script.map.revision(before + 1).orElseThrow().changes().stream()
+                .anyMatch(change -> change.keyspace() == Keyspace.CONFIG_SCHEMA));
     }
 
     @Test
@@ -160,12 +170,16 @@ final class ReviewHandlerTest {
 
     @Test
     void everyStepOfAReviewRaisesAnEvent() {
-        admin(new ProtectionCommand.Protect(new ProtectedScope.Selection(List.of(ProtectedScope.profile("prod"))), new ProtectionPolicy(2, List.of(), List.of(), Duration.ZERO)));
+        admin(new ProtectionCommand.Protect(
+                new ProtectedScope.Selection(List.of(ProtectedScope.profile("prod"))),
+                new ProtectionPolicy(2, List.of(), List.of(), Duration.ZERO)));
         long first = ClusterEvents.next(script.map);
         as("lea", new ReviewCommand.RejectReview(reviewOf(open(PUT_SCHEMA)), "too early"));
         long review = reviewOf(open(PUT_SCHEMA));
         approve("lea", review);
         approve("leo", review);
-        assertEquals(List.of("review_opened", "review_rejected", "review_opened", "review_approved", "review_approved"), eventsFrom(first));
+        assertEquals(
+                List.of("review_opened", "review_rejected", "review_opened", "review_approved", "review_approved"),
+                eventsFrom(first));
     }
 }

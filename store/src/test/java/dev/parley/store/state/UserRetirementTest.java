@@ -333,7 +333,9 @@ final class UserRetirementTest {
         var start = new RolloutCommand.ProposeRollout(CHANGE, plan(1, new Audience(10, List.of())));
         long id = assertInstanceOf(Outcome.Proposed.class, as("deploy", start)).proposal();
         admin(new AccessCommand.DeleteUser("deploy"));
-        assertEquals(Rollout.State.PAUSED, Rollouts.find(script.map, id).orElseThrow().state());
+        assertEquals(
+                Rollout.State.PAUSED,
+                Rollouts.find(script.map, id).orElseThrow().state());
     }
 
     @Test
@@ -341,6 +343,7 @@ final class UserRetirementTest {
         upgrade();
         open("dora");
         admin(new AccessCommand.DeleteUser("dora"));
-        assertEquals("review_rejected", ClusterEvents.from(script.map, 0).getLast().name());
+        assertEquals(
+                "review_rejected", ClusterEvents.from(script.map, 0).getLast().name());
     }
 }
