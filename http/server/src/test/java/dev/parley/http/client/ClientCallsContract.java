@@ -12,6 +12,7 @@ import dev.parley.client.ClusterConfig;
 import dev.parley.client.ConditionalWrite;
 import dev.parley.client.ConfigBinding;
 import dev.parley.client.Entry;
+import dev.parley.client.HeldLease;
 import dev.parley.client.HeldLock;
 import dev.parley.client.KeyChange;
 import dev.parley.client.KeyClient;
@@ -346,6 +347,25 @@ abstract class ClientCallsContract {
     }
 
     @Test
+    void closingALeaseDeletesItsKeysAtOnce() {
+        ParleyClient parley = client();
+        try (HeldLease lease = parley.lease(Duration.ofHours(1))) {
+            parley.keys().put("present", Value.of("yes"), lease);
+            assertTrue(parley.keys().get("present").isPresent());
+        }
+        assertEquals(Optional.empty(), parley.keys().get("present"));
+    }
+
+    @Test
+    void aRunAfterAGoodOneReportsNoFailure() {
+        ParleyClient parley = client();
+        Instant due = Instant.now();
+        assertTrue(parley.runOnce("report", due, () -> {}));
+        assertTrue(parley.runOnce("report", due.plusSeconds(1), () -> {}));
+        assertFalse(lastRun(parley).has("previous"));
+    }
+
+    @Test
     void aRunRecordsItsResultAndTheNextDueTime() {
         ParleyClient parley = client();
         Instant due = Instant.now();
@@ -362,6 +382,7 @@ abstract class ClientCallsContract {
             JsonNode run = lastRun(parley);
             assertEquals("running", run.path("state").asText());
             assertEquals("failed", run.path("previous").asText());
+            assertEquals(next.getEpochSecond(), run.path("next").asLong(), "a run that never ends must become overdue");
             assertEquals(term.token(), run.path("term").asLong());
             Thread.currentThread().interrupt();
         });
