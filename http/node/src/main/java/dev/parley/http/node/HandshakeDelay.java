@@ -40,6 +40,11 @@ final class HandshakeDelay {
         return over;
     }
 
+    /** An embedded server can take long to copy its leader's data. If enough peers answer meanwhile, the cluster probably has a quorum. */
+    static boolean arePeersAMajority(int reachablePeers, int peers) {
+        return 2 * reachablePeers > peers + 1;
+    }
+
     boolean isOver(Replica.Status status, boolean hasQuorum, long nowNanos) {
         if (hasQuorum || !status.staleReady()) {
             offlineSinceNanos = nowNanos;

@@ -235,7 +235,13 @@ final class NodeAssembly {
                 HookClient.of(outgoing, config, environment),
                 clocks());
 
-        CompletableFuture<Void> mayServeGrpc = HandshakeDelay.start(runtime, progress::isConnected);
+        CompletableFuture<Void> mayServeGrpc = HandshakeDelay.start(
+                runtime,
+                () -> progress.isConnected()
+                        || (server.running().isPresent()
+                                && HandshakeDelay.arePeersAMajority(
+                                        gossip.mesh().reachable().size(),
+                                        gossip.mesh().peers().size())));
         // Both take their time, and neither needs the other to begin.
         StartTask.run("listen", http, () -> runtime.own(port.listen(id, cluster, services, audit, mark, mayServeGrpc)));
         try {

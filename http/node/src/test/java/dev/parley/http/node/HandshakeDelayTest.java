@@ -9,6 +9,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class HandshakeDelayTest {
+    @ParameterizedTest
+    @CsvSource({"0,0,false", "1,1,false", "1,2,false", "2,2,true", "2,4,false", "3,4,true"})
+    void peersSuggestAQuorumIfTheyCanServeWithoutThisNode(int reachable, int peers, boolean expected) {
+        assertEquals(expected, HandshakeDelay.arePeersAMajority(reachable, peers));
+    }
+
     /** The node serves nothing for ten seconds, and then has the given state. */
     @ParameterizedTest
     @CsvSource(textBlock = """
