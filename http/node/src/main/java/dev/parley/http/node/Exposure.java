@@ -43,7 +43,7 @@ record Exposure(NodeConfig config, Replica replica) {
     }
 
     private Set<Lack> lacks() {
-        Optional<StateView> newest = replica.view();
+        Optional<StateView> newest = hasState() ? replica.view() : Optional.empty();
         if (newest.isEmpty()) {
             return Set.of(); // there is nothing to be had yet
         }
@@ -86,10 +86,8 @@ record Exposure(NodeConfig config, Replica replica) {
         } while (pause.of(REMINDED_EVERY));
     }
 
-    /** A view that stayed open would keep its tables on the disk for as long as the node runs. */
+    /** The tables of a node that is still joining are empty, and would suggest that access control is off. */
     private boolean hasState() {
-        Optional<StateView> view = replica.view();
-        view.ifPresent(StateView::close);
-        return view.isPresent();
+        return replica.status().staleReady();
     }
 }

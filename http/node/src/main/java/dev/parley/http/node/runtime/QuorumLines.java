@@ -27,7 +27,7 @@ public final class QuorumLines extends Filter<ILoggingEvent> {
 
     @Override
     public FilterReply decide(ILoggingEvent event) {
-        if (isCounterRollover(event.getThrowableProxy()) || dumpsTransaction(event)) {
+        if (isCounterRollover(event.getThrowableProxy()) || isFalseAlarm(event)) {
             return FilterReply.DENY;
         }
         // A follower's sending thread reports the end of its connection as a severe error, through another logger.
@@ -41,10 +41,19 @@ public final class QuorumLines extends Filter<ILoggingEvent> {
         return usual ? FilterReply.DENY : FilterReply.NEUTRAL;
     }
 
-    /** This error quotes users' data, and also occurs in a healthy synchronization. {@code DigestMismatchCounter} reports real mismatches. */
-    private static boolean dumpsTransaction(ILoggingEvent event) {
-        return event.getLoggerName().equals("org.apache.zookeeper.server.DataTree")
-                && event.getMessage().startsWith("First digest mismatch");
+    private static boolean isFalseAlarm(ILoggingEvent event) {
+        String message = String.valueOf(event.getMessage());
+        return switch (event.getLoggerName()) {
+            // This error quotes users' data, also in a healthy synchronization. DigestMismatchCounter takes its place.
+            case "org.apache.zookeeper.server.DataTree" -> message.startsWith("First digest mismatch");
+            // A client may give up a slow handshake. The warning that follows has the cause.
+            case "org.apache.zookeeper.server.NettyServerCnxnFactory" -> message.startsWith("Unsuccessful handshake");
+            // Closing a leader latch interrupts its wait for a connection.
+            case "org.apache.curator.framework.recipes.AfterConnectionEstablished" ->
+                event.getThrowableProxy() != null
+                        && ENDS.contains(event.getThrowableProxy().getClassName());
+            default -> false;
+        };
     }
 
     /** ZooKeeper calls this routine event a severe error. {@code ServingMember} logs an accurate line instead. */

@@ -10,6 +10,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
+import java.util.Map;
 import org.apache.zookeeper.server.quorum.Leader.XidRolloverException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -38,17 +39,25 @@ final class QuorumLinesTest {
     }
 
     @Test
-    void aTransactionWithAnotherDigestIsNotDumped() {
-        String logger = "org.apache.zookeeper.server.DataTree";
-        var dump = new LoggingEvent(
-                "",
-                new LoggerContext().getLogger(logger),
-                Level.ERROR,
-                "First digest mismatch on txn: {}",
-                null,
-                new Object[0]);
-        assertEquals(FilterReply.DENY, new QuorumLines().decide(dump));
-        assertEquals(FilterReply.NEUTRAL, reply(logger, Level.ERROR, null));
+    void falseAlarmsAreDroppedButOtherErrorsOfTheirLoggersStay() {
+        Map.of(
+                        "org.apache.zookeeper.server.DataTree",
+                        "First digest mismatch on txn: {}",
+                        "org.apache.zookeeper.server.NettyServerCnxnFactory",
+                        "Unsuccessful handshake with session 0x{}",
+                        "org.apache.curator.framework.recipes.AfterConnectionEstablished",
+                        "An error occurred")
+                .forEach((logger, message) -> {
+                    var alarm = new LoggingEvent(
+                            "",
+                            new LoggerContext().getLogger(logger),
+                            Level.ERROR,
+                            message,
+                            new InterruptedException(),
+                            new Object[0]);
+                    assertEquals(FilterReply.DENY, new QuorumLines().decide(alarm));
+                    assertEquals(FilterReply.NEUTRAL, reply(logger, Level.ERROR, new IOException("no space")));
+                });
     }
 
     @Test
