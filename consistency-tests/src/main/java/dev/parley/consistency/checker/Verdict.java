@@ -38,7 +38,7 @@ public record Verdict(Validity answer, List<Finding> findings, Map<String, Json>
     }
 
     /** Invalid when there are violations, otherwise valid. */
-    static Verdict of(List<Finding> violations, Map<String, Json> facts) {
+    public static Verdict of(List<Finding> violations, Map<String, Json> facts) {
         return new Verdict(violations.isEmpty() ? Validity.VALID : Validity.INVALID, violations, facts);
     }
 

@@ -21,7 +21,7 @@ public record ChatRoom(String name) {
         record Nothing(Reply reply) implements Shown {}
     }
 
-    private String path() {
+    public String path() {
         return "/v1/chat/rooms/" + name + "/messages";
     }
 

@@ -41,6 +41,11 @@ public interface Cluster extends AutoCloseable {
         throw new ClusterException("no node was added to the cluster of " + describe());
     }
 
+    /** Issues new certificates for {@link #machines()}, and replaces the files of the former ones. */
+    default void renewCertificates() {
+        throw new ClusterException("a cluster of " + describe() + " does not support renewing certificates");
+    }
+
     /** Returns the logs of the nodes that {@link #shrink} has removed, by name, if this kind of cluster keeps them. */
     default Map<String, String> logsOfFormerGuests() {
         return Map.of();

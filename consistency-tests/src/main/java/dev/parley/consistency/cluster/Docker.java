@@ -37,6 +37,9 @@ public final class Docker implements Cluster {
     /** The data directory of a node, inside its container. */
     public static final String DATA_DIRECTORY = "/var/lib/parley";
 
+    /** The configuration file of a node that has one. Unlike a container's variables, the file can change between starts. */
+    public static final String CONFIG_FILE = "/etc/parley.yaml";
+
     private static final int HTTP_PORT = 7070;
     private static final int USER = 7070;
     private static final int DISK_MIB = 192;
@@ -67,6 +70,7 @@ public final class Docker implements Cluster {
     private final List<DockerMachine> guests = new ArrayList<>();
     private final Map<String, String> guestLogs = new HashMap<>();
     private final Kind kind;
+    private final Map<String, String> configFiles;
     private final String prefix;
     private final Optional<DockerSecurity> security;
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -120,7 +124,7 @@ public final class Docker implements Cluster {
      * @throws ClusterException without {@link HostRequirement#ROOT}
      */
     public Docker(Kind kind, Path directory) {
-        this(kind, directory, true);
+        this(kind, directory, true, Map.of());
     }
 
     /**
@@ -129,10 +133,15 @@ public final class Docker implements Cluster {
      * @param directory for the suite's own files; it is created, and removed with the cluster
      */
     public static Docker withVolumes(Kind kind, Path directory) {
-        return new Docker(kind, directory, false);
+        return new Docker(kind, directory, false, Map.of());
     }
 
-    private Docker(Kind kind, Path directory, boolean hostDisks) {
+    /** @param configFiles the text of {@link #CONFIG_FILE} for some nodes, by their names */
+    public static Docker withConfigFiles(Kind kind, Path directory, Map<String, String> configFiles) {
+        return new Docker(kind, directory, true, configFiles);
+    }
+
+    private Docker(Kind kind, Path directory, boolean hostDisks, Map<String, String> configFiles) {
         DockerEngine.require(kind.image());
         if (hostDisks) {
             HostRequirement.ROOT.require("this run");
@@ -140,6 +149,7 @@ public final class Docker implements Cluster {
         this.hostDisks = hostDisks;
         this.directory = directory.toAbsolutePath();
         this.kind = kind;
+        this.configFiles = configFiles;
         this.smallDisks = kind.smallDisks();
         this.security = kind.secure()
                 ? Optional.of(new DockerSecurity(kind.image(), Directories.create(this.directory.resolve("pki"))))
@@ -289,6 +299,11 @@ public final class Docker implements Cluster {
         if (kind.shiftableClocks()) {
             container.withCopyToContainer(Transferable.of("+0"), CLOCK_OFFSET);
         }
+        if (configFiles.containsKey(name)) {
+            container
+                    .withCopyToContainer(Transferable.of(configFiles.get(name)), CONFIG_FILE)
+                    .withCommand("node", "--config", CONFIG_FILE);
+        }
         container
                 .withNetwork(network)
                 .withNetworkAliases(name)
@@ -407,6 +422,13 @@ public final class Docker implements Cluster {
                     guests.remove(machine);
                     unmount(machine);
                 });
+    }
+
+    @Override
+    public void renewCertificates() {
+        DockerSecurity secure = security.orElseThrow(() -> new ClusterException("the cluster has no certificates"));
+        secure.certify(machines.stream().map(Machine::name).toList());
+        machines.forEach(machine -> secure.copyCertificatesTo(machine.containerId()));
     }
 
     @Override

@@ -61,6 +61,10 @@ final class DockerMachine implements Machine {
         container.stop();
     }
 
+    String containerId() {
+        return container.getContainerId();
+    }
+
     Path disk() {
         return disk;
     }

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.ContainerLaunchException;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.startupcheck.OneShotStartupCheckStrategy;
@@ -42,7 +43,7 @@ final class DockerSecurity {
     }
 
     /** Issues the certificates of these nodes. They are also valid for 127.0.0.1, where Docker publishes the nodes' ports. */
-    void certify(List<String> nodes) {
+    synchronized void certify(List<String> nodes) {
         List<String> command = new ArrayList<>(List.of("cert", "create", "--out", PKI));
         nodes.forEach(node -> command.add(node + "=" + node));
         try (GenericContainer<?> tool = container()) {
@@ -78,13 +79,18 @@ final class DockerSecurity {
         @Override
         protected void containerIsCreated(String id) {
             if (archive.length > 0) {
-                getDockerClient()
-                        .copyArchiveToContainerCmd(id)
-                        .withRemotePath(PARENT)
-                        .withTarInputStream(new ByteArrayInputStream(archive))
-                        .exec();
+                copyCertificatesTo(id);
             }
         }
+    }
+
+    void copyCertificatesTo(String containerId) {
+        DockerClientFactory.instance()
+                .client()
+                .copyArchiveToContainerCmd(containerId)
+                .withRemotePath(PARENT)
+                .withTarInputStream(new ByteArrayInputStream(archive))
+                .exec();
     }
 
     Map<String, String> settings(String node) {

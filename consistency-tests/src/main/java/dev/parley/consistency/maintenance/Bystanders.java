@@ -2,6 +2,7 @@ package dev.parley.consistency.maintenance;
 
 import dev.parley.consistency.checker.BystanderChecker;
 import dev.parley.consistency.client.Api;
+import dev.parley.consistency.client.ChatRoom;
 import dev.parley.consistency.client.NodeClient;
 import dev.parley.consistency.history.HistoryEvent.Type;
 import dev.parley.consistency.json.Json;
@@ -12,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -19,6 +22,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * The ordinary clients whose calls the soak judges. Each has a platform thread, so that the neighbours' virtual threads in the same JVM cannot
@@ -34,6 +38,8 @@ final class Bystanders implements AutoCloseable {
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration PAUSE_MIN = Duration.ofMillis(100);
     private static final String KEYS = "bystanders/";
+    private static final Duration CHAT_INTERVAL = Duration.ofSeconds(1);
+    private static final ChatRoom ROOM = new ChatRoom("bystanders");
 
     private record Written(String key, long revision) {}
 
@@ -48,6 +54,7 @@ final class Bystanders implements AutoCloseable {
     private final ThreadLocal<String> process =
             ThreadLocal.withInitial(() -> Integer.toString(processes.getAndIncrement()));
     private final AtomicReference<Written> newest = new AtomicReference<>(new Written("", 0));
+    private final Set<String> messageIds = ConcurrentHashMap.newKeySet();
     private double callsPerSecond;
     private volatile boolean stopped;
 
@@ -79,6 +86,7 @@ final class Bystanders implements AutoCloseable {
             every(RENEWAL_INTERVAL, new LockHolder(client)::hold);
         }
         every(SETTING_INTERVAL, this::setClusterWide);
+        every(CHAT_INTERVAL, this::say);
         probed.forEach(node -> every(PROBE_INTERVAL, () -> probe(node)));
         Thread.ofPlatform().daemon().name("pauses").start(this::notePauses);
     }
@@ -152,6 +160,26 @@ final class Bystanders implements AutoCloseable {
         });
     }
 
+    private void say() {
+        record(Api.PARLEY, "chat", "", () -> {
+            messageIds.add(parley.say(ROOM));
+            return Completion.ok(Json.NULL);
+        });
+    }
+
+    private void readChat(NodeClient node) {
+        record(Api.PARLEY, "chat-history", node.name(), () -> {
+            MaintenanceSite.await(
+                    () -> ROOM.read(node) instanceof ChatRoom.Shown.History(var messages)
+                            && messages.stream()
+                                    .map(ChatRoom.Message::id)
+                                    .collect(Collectors.toSet())
+                                    .containsAll(messageIds),
+                    () -> node.name() + " lacks an acknowledged message");
+            return Completion.ok(Json.NULL);
+        });
+    }
+
     private void probe(NodeClient node) {
         if (site.shouldServe(node.name())) {
             record(Api.PARLEY, BystanderChecker.LIVEZ, node.name(), () -> {
@@ -173,13 +201,14 @@ final class Bystanders implements AutoCloseable {
         }
     }
 
-    /** Lets the calls in flight end, and records what each watch has delivered. */
+    /** Lets the calls in flight end, and records what each watch and the chat room have delivered. */
     void finish() throws InterruptedException {
         stopped = true;
         for (Thread caller : callers) {
             caller.join();
         }
         followers.forEach(Follower::report);
+        probed.forEach(this::readChat);
     }
 
     @Override

@@ -18,6 +18,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -83,11 +85,14 @@ public final class MaintenanceRun {
      */
     public Result run(TestBed bed, Path directory, int rounds, long seed) throws InterruptedException {
         long begun = System.nanoTime();
-        try (Cluster cluster = bed.secureContainers(3, SETTINGS)) {
-            try {
-                List<Machine> nodes = new ArrayList<>(cluster.machines());
-                Collections.rotate(nodes, Math.floorMod(seed, nodes.size()));
-                var site = new MaintenanceSite(nodes, recorder);
+        List<String> order = new ArrayList<>(List.of("n1", "n2", "n3"));
+        Collections.rotate(order, Math.floorMod(seed, order.size()));
+        try (Cluster cluster = startCluster(bed, order)) {
+            List<Machine> nodes = cluster.machines().stream()
+                    .sorted(Comparator.comparingInt(node -> order.indexOf(node.name())))
+                    .toList();
+            try (var site =
+                    new MaintenanceSite(cluster, nodes, recorder, bed.build().jar())) {
                 progress.accept("is storing the data for its actions");
                 actions.forEach(site::prepareOnce);
                 try (var bystanders = new Bystanders(site)) {
@@ -122,56 +127,73 @@ public final class MaintenanceRun {
         }
     }
 
+    private Cluster startCluster(TestBed bed, List<String> nodes) {
+        Map<String, String> settings = new HashMap<>(SETTINGS);
+        if (hasPairs()) {
+            // The loads of many pairs would otherwise add up to gigabytes.
+            settings.put("PARLEY_COMPACTION_AGE", "2m");
+        }
+        boolean upgrades = actions.stream().anyMatch(PairActions::isUpgrade);
+        return bed.secureContainers(
+                nodes.size(), settings, upgrades ? Map.of(nodes.getLast(), NodeActions.HELD_LEVEL) : Map.of());
+    }
+
+    private boolean hasPairs() {
+        return actions.stream().anyMatch(MaintenanceRun::isPair);
+    }
+
     private Verdict performRounds(MaintenanceSite site, Bystanders bystanders, int rounds, Random random)
             throws InterruptedException {
         Verdict evidence = Verdict.valid();
+        var inspection = new NodeInspection(site);
+        Runnable afterAction = hasPairs() ? startApplications(site, inspection) : () -> {};
         bystanders.start();
         sampleLatency(site, BystanderChecker.BASELINE);
         try {
             do {
                 for (MaintenanceAction action : drawRound(random)) {
                     bystanders.returnToTarget();
-                    progress.accept(
-                            (completed + 1) + "/" + rounds + ": " + action.name() + ": " + perform(site, action));
+                    progress.accept((completed + 1) + "/" + rounds + ": " + action.name() + ": "
+                            + perform(site, action, afterAction));
                     if (action.group() == MaintenanceAction.Group.NEIGHBOURS) {
                         bystanders.returnToTarget();
                         sampleLatency(site, BystanderChecker.SETTLED);
                     }
                 }
                 completed++;
-            } while (completed < rounds && judge().answer() != Validity.INVALID);
+            } while (completed < rounds
+                    && !actions.stream().allMatch(PairActions::isUpgrade)
+                    && judge().answer() != Validity.INVALID);
         } catch (ClusterException stuck) {
             evidence = Verdict.unknown(new Finding("not-recovered", "", stuck.getMessage() + "."));
         }
         bystanders.finish();
-        return judge().and(evidence).and(loggedErrors(site));
+        return judge().and(evidence).and(inspection.verdict());
+    }
+
+    /** Returns the checks that follow each pair. */
+    private static Runnable startApplications(MaintenanceSite site, NodeInspection inspection) {
+        var applications = new Applications(site);
+        return () -> {
+            inspection.sampleResources();
+            applications.verify();
+        };
     }
 
     private List<MaintenanceAction> drawRound(Random random) {
-        List<MaintenanceAction> round = new ArrayList<>(actions);
-        if (round.stream().allMatch(MaintenanceRun::isPair)) {
-            Collections.shuffle(round, random);
-        }
-        return round;
+        return hasPairs() ? PairActions.drawRound(actions, completed == 0, random) : actions;
     }
 
-    private static Verdict loggedErrors(MaintenanceSite site) {
-        return site.nodes().stream()
-                .flatMap(node -> node.searchLog("level=ERROR").stream()
-                        .limit(1)
-                        .map(line -> new Finding("logged-error", "", node.name() + " logged an error: " + line)))
-                .map(finding -> Verdict.invalid(List.of(finding)))
-                .reduce(Verdict.valid(), Verdict::and);
-    }
-
-    private static String perform(MaintenanceSite site, MaintenanceAction action) {
+    private static String perform(MaintenanceSite site, MaintenanceAction action, Runnable check) {
         // A restart names its nodes in periods of their own.
         String node = action.group() == MaintenanceAction.Group.NEIGHBOURS
                 ? site.target().name()
                 : "";
         return site.period(action.name(), node, () -> {
             try {
-                return action.perform().apply(site);
+                String evidence = action.perform().apply(site);
+                check.run();
+                return evidence;
             } catch (FailedCall failure) {
                 site.note(action.name(), BystanderChecker.FAILURE, failure.error());
                 return "failed: " + failure.error();

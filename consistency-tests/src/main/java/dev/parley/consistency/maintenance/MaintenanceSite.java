@@ -3,39 +3,83 @@ package dev.parley.consistency.maintenance;
 import dev.parley.consistency.checker.BystanderChecker;
 import dev.parley.consistency.client.MachineProbe;
 import dev.parley.consistency.client.NodeClient;
+import dev.parley.consistency.client.Reply;
+import dev.parley.consistency.cluster.Cluster;
 import dev.parley.consistency.cluster.Machine;
 import dev.parley.consistency.cluster.Polling;
 import dev.parley.consistency.json.Json;
 import dev.parley.consistency.run.Recorder;
+import dev.parley.consistency.workload.ClientPrograms;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** The cluster as the actions see it. Thread-safe. */
-final class MaintenanceSite {
+final class MaintenanceSite implements AutoCloseable {
     /** How long the operator and the neighbours wait for anything. */
     static final Duration TIMEOUT = Duration.ofMinutes(1);
 
+    /** Beside a load, a node may have to fetch two snapshots. */
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(4);
+
     private static final int KILLED = 137;
 
+    private final Cluster cluster;
     private final List<Machine> nodes;
+    private final NodeClient operator;
+    private final List<NodeClient> endpoints;
+    private final ClientPrograms programs;
+    private final CronJobs jobs;
+    private final DeployedService service = new DeployedService(this);
     private final Recorder recorder;
     private final String neighbourToken;
     private final List<Long> readyAfterMillis = new CopyOnWriteArrayList<>();
     private final Set<Consumer<MaintenanceSite>> preparations = ConcurrentHashMap.newKeySet();
     private volatile String restarting = "";
 
-    MaintenanceSite(List<Machine> nodes, Recorder recorder) {
+    /** @param jar has the command line and the Java client */
+    MaintenanceSite(Cluster cluster, List<Machine> nodes, Recorder recorder, Path jar) {
+        this.cluster = cluster;
         this.nodes = List.copyOf(nodes);
         this.recorder = recorder;
         nodes.forEach(MaintenanceSite::awaitReady);
+        this.operator = new NodeClient(nodes.getFirst(), TIMEOUT);
+        this.endpoints = nodes.reversed().stream()
+                .map(node -> new NodeClient(node, TIMEOUT))
+                .toList();
+        this.programs = new ClientPrograms(jar);
         this.neighbourToken = newUser("neighbour");
+        this.jobs = new CronJobs(this);
+    }
+
+    Cluster cluster() {
+        return cluster;
+    }
+
+    /** Returns the nodes in the order in which programs try them, which begins with those that the pairs stop. */
+    List<NodeClient> endpoints() {
+        return endpoints;
+    }
+
+    ClientPrograms programs() {
+        return programs;
+    }
+
+    CronJobs jobs() {
+        return jobs;
+    }
+
+    DeployedService service() {
+        return service;
     }
 
     List<Machine> nodes() {
@@ -53,13 +97,36 @@ final class MaintenanceSite {
 
     /** Creates a user and returns its token. Nodes are fair between users, so neighbours and bystanders must not share one. */
     String newUser(String name) {
-        try (var admin = new NodeClient(target(), TIMEOUT)) {
-            FailedCall.unlessSuccess(admin.send("PUT", "/v1/access/users/" + name, Map.of(), "{\"roles\":[\"root\"]}"));
-            return FailedCall.unlessSuccess(
-                            admin.send("POST", "/v1/access/tokens", Map.of(), "{\"user\":\"" + name + "\"}"))
-                    .member("token")
-                    .asText();
+        call("PUT", "/v1/access/users/" + name, "{\"roles\":[\"root\"]}");
+        return call("POST", "/v1/access/tokens", "{\"user\":\"" + name + "\"}")
+                .get("token")
+                .asText();
+    }
+
+    /** Sends a request of the operator, which must succeed. */
+    Json call(String method, String path, String body) {
+        return requireSuccess(method, path, operator.send(method, path, Map.of(), body));
+    }
+
+    /** Also repeats a request that conflicts with something in progress, because a refusal that tells the operator to wait is right. */
+    Json callWhenAllowed(String method, String path, String body) {
+        Supplier<Reply> request = () -> operator.send(method, path, Map.of(), body);
+        Optional<Reply> allowed =
+                Polling.find(() -> Optional.of(request.get()).filter(reply -> reply.status() != 409), TIMEOUT);
+        return requireSuccess(method, path, allowed.orElseGet(request));
+    }
+
+    private static Json requireSuccess(String method, String path, Reply reply) {
+        if (!reply.success()) {
+            throw new FailedCall(method + " " + path + " got " + reply.describe() + " "
+                    + reply.member("detail").asText());
         }
+        return reply.json();
+    }
+
+    /** Returns the revision of a new write. */
+    long newRevision() {
+        return call("PUT", NodeClient.key("operator/mark"), "").get("revision").asLong(0);
     }
 
     /** Stores the data that an action needs. Data that several actions share is stored only once. */
@@ -117,10 +184,9 @@ final class MaintenanceSite {
         }
     }
 
-    private static void awaitReady(Machine node) {
+    static void awaitReady(Machine node) {
         try (var client = new NodeClient(node, BystanderClient.TIMEOUT)) {
-            Polling.require(
-                    () -> MachineProbe.isReady(client), TIMEOUT.multipliedBy(2), node.name() + " was not ready");
+            Polling.require(() -> MachineProbe.isReady(client), READY_TIMEOUT, node.name() + " was not ready");
         }
     }
 
@@ -130,6 +196,20 @@ final class MaintenanceSite {
 
     List<Long> readyAfterMillis() {
         return List.copyOf(readyAfterMillis);
+    }
+
+    @Override
+    public void close() {
+        programs.close();
+        jobs.close();
+        endpoints.forEach(NodeClient::close);
+        operator.close();
+    }
+
+    static void await(BooleanSupplier condition, Supplier<String> complaint) {
+        if (!Polling.await(condition, TIMEOUT)) {
+            throw new FailedCall(complaint.get());
+        }
     }
 
     static void sleep(Duration time) {

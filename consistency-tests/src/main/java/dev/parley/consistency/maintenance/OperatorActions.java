@@ -8,15 +8,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.function.Function;
+import java.security.cert.Certificate;
+import javax.net.ssl.SSLSession;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
 
-/** An operator's routine tasks, for {@link PairActions}. No task stops {@link MaintenanceSite#target}, which the other action is using. */
+/** An operator's routine tasks that stop no node, for {@link PairActions}. */
 final class OperatorActions {
-    private static final Duration DRAIN_TIME = Duration.ofSeconds(2);
-
     /** A bystander's watch that is further behind has already failed its own check. */
     private static final int REVISIONS_KEPT = 500;
 
@@ -24,50 +22,8 @@ final class OperatorActions {
 
     private OperatorActions() {}
 
-    static List<MaintenanceAction> stoppingANode() {
-        return List.of(action("restart", OperatorActions::restart), action("drain", OperatorActions::drain));
-    }
-
-    static List<MaintenanceAction> others() {
-        return List.of(
-                action("backup", OperatorActions::backUp),
-                action("compaction", OperatorActions::compact),
-                new MaintenanceAction(
-                        "new-token",
-                        MaintenanceAction.Group.PAIRS,
-                        site -> site.newUser(ROTATING_USER),
-                        OperatorActions::issueAndRevokeToken));
-    }
-
-    private static MaintenanceAction action(String name, Function<MaintenanceSite, String> perform) {
-        return new MaintenanceAction(name, MaintenanceAction.Group.PAIRS, site -> {}, perform);
-    }
-
-    /** Prefers ZooKeeper's leader, whose stop affects every request. */
-    private static Machine nodeToStop(MaintenanceSite site) {
-        return site.nodes().stream()
-                .filter(node -> !node.equals(site.target()) && node.leadsZooKeeper())
-                .findFirst()
-                .orElse(site.nodes().getLast());
-    }
-
-    private static String restart(MaintenanceSite site) {
-        Machine node = nodeToStop(site);
-        site.restart(node, () -> {});
-        return node.name() + " restarted";
-    }
-
-    /** Only a restart ends a drain. */
-    private static String drain(MaintenanceSite site) {
-        Machine node = nodeToStop(site);
-        call(node, "POST", "/v1/members/self:drain", "");
-        MaintenanceSite.sleep(DRAIN_TIME);
-        site.restart(node, () -> {});
-        return node.name() + " drained and restarted";
-    }
-
-    private static String backUp(MaintenanceSite site) {
-        long acknowledged = write(site);
+    static String backUp(MaintenanceSite site) {
+        long acknowledged = site.newRevision();
         try (var admin = new NodeClient(site.target(), MaintenanceSite.TIMEOUT)) {
             Path file = Files.createTempFile("maintenance-", ".backup");
             try {
@@ -86,22 +42,23 @@ final class OperatorActions {
         }
     }
 
-    private static String compact(MaintenanceSite site) {
-        long revision = write(site) - REVISIONS_KEPT;
+    static String compact(MaintenanceSite site) {
+        long revision = site.newRevision() - REVISIONS_KEPT;
         if (revision < 1) {
             return "no history to compact yet";
         }
-        call(site.target(), "POST", "/v1/compact", "{\"revision\":" + revision + "}");
+        site.call("POST", "/v1/compact", "{\"revision\":" + revision + "}");
         return "compacted to revision " + revision;
     }
 
-    private static String issueAndRevokeToken(MaintenanceSite site) {
+    static String issueAndRevokeToken(MaintenanceSite site) {
         Machine node = site.target();
-        Json issued = call(node, "POST", "/v1/access/tokens", "{\"user\":\"" + ROTATING_USER + "\"}");
+        site.call("PUT", "/v1/access/users/" + ROTATING_USER, "{\"roles\":[\"root\"]}");
+        Json issued = site.call("POST", "/v1/access/tokens", "{\"user\":\"" + ROTATING_USER + "\"}");
         var credentials = node.credentials().withToken(issued.get("token").asText());
         try (var holder = new NodeClient(node, credentials, MaintenanceSite.TIMEOUT)) {
             FailedCall.unlessSuccess(holder.send("GET", "/v1/members"));
-            call(node, "DELETE", "/v1/access/tokens/" + issued.get("id").asText(), "");
+            site.call("DELETE", "/v1/access/tokens/" + issued.get("id").asText(), "");
             Reply afterwards = holder.send("GET", "/v1/members");
             if (afterwards.status() != 401) {
                 throw new FailedCall("a revoked token got " + afterwards.describe());
@@ -110,17 +67,25 @@ final class OperatorActions {
         return "a token worked until it was revoked";
     }
 
-    /** Returns the revision of a new write. */
-    private static long write(MaintenanceSite site) {
-        return call(site.target(), "PUT", NodeClient.key("operator/mark"), "")
-                .get("revision")
-                .asLong(0);
+    static String renewCertificates(MaintenanceSite site) {
+        Certificate former = certificateOf(site.target());
+        site.cluster().renewCertificates();
+        MaintenanceSite.await(
+                () -> !certificateOf(site.target()).equals(former), () -> "a node kept its former certificate");
+        return "a node presented its new certificate";
     }
 
-    private static Json call(Machine node, String method, String path, String body) {
-        try (var admin = new NodeClient(node, MaintenanceSite.TIMEOUT)) {
-            return FailedCall.unlessSuccess(admin.send(method, path, Map.of(), body))
-                    .json();
+    private static Certificate certificateOf(Machine node) {
+        SSLSocketFactory sockets = node.credentials().tls().orElseThrow().getSocketFactory();
+        try (var socket = (SSLSocket)
+                sockets.createSocket(node.url().getHost(), node.url().getPort())) {
+            socket.setSoTimeout((int) MaintenanceSite.TIMEOUT.toMillis());
+            SSLSession session = socket.getSession();
+            // A resumed session would show the certificate of its first handshake.
+            session.invalidate();
+            return session.getPeerCertificates()[0];
+        } catch (IOException failure) {
+            throw new FailedCall("a handshake failed: " + failure);
         }
     }
 }

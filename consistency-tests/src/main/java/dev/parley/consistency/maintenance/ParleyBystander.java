@@ -1,6 +1,7 @@
 package dev.parley.consistency.maintenance;
 
 import dev.parley.consistency.client.Api;
+import dev.parley.consistency.client.ChatRoom;
 import dev.parley.consistency.client.EventStream;
 import dev.parley.consistency.client.NodeClient;
 import dev.parley.consistency.client.Reply;
@@ -53,6 +54,13 @@ final class ParleyBystander implements BystanderClient {
 
     void setClusterWide(String path, long value) {
         FailedCall.unlessSuccess(write("PUT", "/v1/config/" + path, Long.toString(value)));
+    }
+
+    /** Returns the id of the message. */
+    String say(ChatRoom room) {
+        return FailedCall.unlessSuccess(send("POST", room.path(), Map.of(), "{\"text\":\"hello\"}"))
+                .member("id")
+                .asText();
     }
 
     @Override

@@ -9,12 +9,12 @@ import java.util.List;
  * Fails a run in which the data of an embedded ZooKeeper server differed from its leader's while the server was serving. Clients may never
  * read the data that differs, so only the node's log shows it.
  */
-final class DigestMismatchCheck {
+public final class DigestMismatchCheck {
     private static final String MESSAGE = "ZooKeeper digest mismatch while serving";
 
     private DigestMismatchCheck() {}
 
-    static Verdict check(List<Machine> nodes, List<String> faults) {
+    public static Verdict check(List<Machine> nodes, List<String> faults) {
         // This fault forks ZooKeeper's history on purpose, so a mismatch is the correct diagnosis.
         if (faults.contains("old-copy")) {
             return Verdict.valid();

@@ -42,6 +42,11 @@ public record TestBed(NodeBuild build, Path directory, boolean containers) {
         return containers(count, settings, true, false);
     }
 
+    /** As {@link #secureContainers(int, Map)}, with the text of {@link Docker#CONFIG_FILE} for some nodes, by their names. */
+    public Cluster secureContainers(int count, Map<String, String> settings, Map<String, String> configFiles) {
+        return Docker.withConfigFiles(kind(count, settings, true, false), directory, configFiles);
+    }
+
     /** Starts nodes whose file calls can be stalled or slowed. Nodes with TLS and access control are always containers. */
     public Cluster nodesWithDiskDelays(int count, Map<String, String> settings, boolean secure) {
         return containers || secure
@@ -50,18 +55,12 @@ public record TestBed(NodeBuild build, Path directory, boolean containers) {
     }
 
     private Cluster containers(int count, Map<String, String> settings, boolean secure, boolean diskDelays) {
-        return new Docker(
-                new Docker.Kind(
-                        build.image(),
-                        count,
-                        0,
-                        withDefaults(settings),
-                        false,
-                        false,
-                        secure,
-                        build.overlay(),
-                        diskDelays),
-                directory);
+        return new Docker(kind(count, settings, secure, diskDelays), directory);
+    }
+
+    private Docker.Kind kind(int count, Map<String, String> settings, boolean secure, boolean diskDelays) {
+        return new Docker.Kind(
+                build.image(), count, 0, withDefaults(settings), false, false, secure, build.overlay(), diskDelays);
     }
 
     /** Scenarios expect elections only where they cause them, so a leader that waits for a processor must not be replaced at once. */

@@ -12,17 +12,17 @@ import java.util.Map;
 import java.util.function.Function;
 
 /** An HTTP server that passes the JSON body of each request to a function, on a thread of its own. */
-final class JsonServer implements AutoCloseable {
+public final class JsonServer implements AutoCloseable {
 
-    record Response(int status, Json body) {
-        static Response of(int status) {
+    public record Response(int status, Json body) {
+        public static Response of(int status) {
             return new Response(status, new Json.Obj(Map.of()));
         }
     }
 
     private final HttpServer server;
 
-    JsonServer(InetSocketAddress address, Function<Json, Response> handler) {
+    public JsonServer(InetSocketAddress address, Function<Json, Response> handler) {
         try {
             server = HttpServer.create(address, 0);
         } catch (IOException notBound) {
@@ -43,7 +43,7 @@ final class JsonServer implements AutoCloseable {
         }
     }
 
-    int port() {
+    public int port() {
         return server.getAddress().getPort();
     }
 

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** A running client program, whose output is kept in files. */
-record ClientProcess(Process process, Path outputFile, Path errorFile) implements AutoCloseable {
+public record ClientProcess(Process process, Path outputFile, Path errorFile) implements AutoCloseable {
 
     static ClientProcess start(ProcessBuilder builder, Path directory) {
         try {
@@ -43,20 +43,24 @@ record ClientProcess(Process process, Path outputFile, Path errorFile) implement
         }
     }
 
-    List<Json> output() {
+    public List<Json> output() {
         return jsonLines(outputFile);
     }
 
-    String errors() {
+    public String printed() {
+        return read(outputFile);
+    }
+
+    public String errors() {
         return read(errorFile).strip();
     }
 
-    boolean hasEnded() {
+    public boolean hasEnded() {
         return !process.isAlive();
     }
 
     /** Waits for the program to end, and returns whether it did so in time and with exit code 0. */
-    boolean succeedsWithin(Duration timeout) {
+    public boolean succeedsWithin(Duration timeout) {
         return Polling.await(this::hasEnded, timeout) && process.exitValue() == 0;
     }
 

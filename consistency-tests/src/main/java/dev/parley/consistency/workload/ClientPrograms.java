@@ -20,11 +20,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
 /** Runs the command line and the Java client of the build under test as processes on this machine. */
-final class ClientPrograms implements AutoCloseable {
+public final class ClientPrograms implements AutoCloseable {
     /** The shortest TTL that {@code parley lock} accepts. */
     static final Duration LOCK_TTL = Duration.ofSeconds(10);
 
@@ -55,13 +56,13 @@ final class ClientPrograms implements AutoCloseable {
     private final List<ClientProcess> started = new ArrayList<>();
 
     /** The programs are also ended when the suite is terminated. */
-    ClientPrograms(Path jar) {
+    public ClientPrograms(Path jar) {
         this.jar = jar.toAbsolutePath();
         Runtime.getRuntime().addShutdownHook(new Thread(this::close));
     }
 
     /** Compiles the application that uses the Java client. */
-    void compile() {
+    public void compile() {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null || !Files.isRegularFile(jar)) {
             throw new ClusterException("the real-clients workload needs a JDK and the jar " + jar
@@ -78,6 +79,18 @@ final class ClientPrograms implements AutoCloseable {
             throw new ClusterException("could not compile against the Java client in " + jar + ": "
                     + messages.toString(StandardCharsets.UTF_8));
         }
+    }
+
+    /** Starts {@code parley} with these arguments. */
+    public ClientProcess command(List<NodeClient> endpoints, String... arguments) {
+        return start(
+                endpoints,
+                Stream.concat(Stream.of(NodeBuild.MAIN), Stream.of(arguments)).toArray(String[]::new));
+    }
+
+    /** Starts a singleton that prints the token of its term. The program exits when it loses the term, or when a fenced write fails. */
+    public ClientProcess singleton(List<NodeClient> endpoints, String name) {
+        return start(endpoints, JAVA_PROGRAM, "singleton", name);
     }
 
     /** Starts a program that prints each change below the prefix as a line of JSON. */

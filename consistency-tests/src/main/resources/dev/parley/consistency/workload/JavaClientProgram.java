@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * An application of the Java client, which behaves like {@code parley lock} or {@code parley kv watch}. The suite compiles it against the build
@@ -18,16 +19,38 @@ import java.time.Duration;
 public final class JavaClientProgram {
     private JavaClientProgram() {}
 
-    /** The arguments are {@code watch PREFIX REVISION} or {@code lock NAME TTL WAIT JOURNAL HOLD}, with times in seconds. */
+    /** The arguments are {@code watch PREFIX REVISION}, {@code singleton NAME} or {@code lock NAME TTL WAIT JOURNAL HOLD}, with times in seconds. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         ClientSettings settings = ClientSettings.fromEnvironment();
         if (arguments[0].equals("watch")) {
             watch(ParleyClient.of(settings), arguments[1], Long.parseLong(arguments[2]));
             return;
         }
+        if (arguments[0].equals("singleton")) {
+            runSingleton(ParleyClient.of(settings), arguments[1]);
+            return;
+        }
         ParleyClient parley = ParleyClient.of(settings.withLockTtl(seconds(arguments[2])));
         try (HeldLock lock = parley.lock(arguments[1], seconds(arguments[3])).orElseThrow()) {
             work(lock, Path.of(arguments[4]), seconds(arguments[5]));
+        }
+    }
+
+    private static void runSingleton(ParleyClient parley, String name) {
+        var ended = new CompletableFuture<Void>();
+        try (parley) {
+            parley.singleton(name, term -> {
+                System.out.println(term.token());
+                try {
+                    while (true) {
+                        parley.keys().fencedBy(term).put(name, "working");
+                        Thread.sleep(500);
+                    }
+                } catch (InterruptedException | RuntimeException failure) {
+                    ended.completeExceptionally(failure);
+                }
+            });
+            ended.join();
         }
     }
 

@@ -3,8 +3,10 @@ package dev.parley.consistency.maintenance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -21,8 +23,18 @@ final class PairActionsTest {
         long actions = pairs.stream().flatMap(Set::stream).distinct().count();
 
         assertFalse(pairs.contains(Set.of("restart", "drain")));
-        assertEquals(actions * (actions - 1) / 2 - 1, pairs.size());
+        assertEquals(actions * (actions - 1) / 2 - 6, pairs.size());
         assertEquals(pairs.size(), Set.copyOf(pairs).size());
+    }
+
+    @Test
+    void aClusterIsUpgradedOnceAndAtFirst() {
+        List<MaintenanceAction> first = PairActions.drawRound(PairActions.all(), true, new Random(1));
+        List<MaintenanceAction> later = PairActions.drawRound(PairActions.all(), false, new Random(2));
+
+        assertTrue(PairActions.isUpgrade(first.getFirst()));
+        assertTrue(later.stream().noneMatch(PairActions::isUpgrade));
+        assertEquals(first.size() - 1, later.size());
     }
 
     @Test
