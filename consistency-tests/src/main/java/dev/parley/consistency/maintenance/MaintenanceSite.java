@@ -28,7 +28,7 @@ final class MaintenanceSite implements AutoCloseable {
     /** How long the operator and the neighbours wait for anything. */
     static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-    /** Beside a load, a node may have to fetch two snapshots. */
+    /** During heavy writes, a starting node's first snapshot can be out of date when it arrives. */
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(4);
 
     private static final int KILLED = 137;

@@ -38,7 +38,7 @@ final class LoadThrottle {
         for (Member member : members) {
             Tables tables = tablesOf(member, nowNanos);
             current.put(member.node(), tables);
-            // Empty tables are new as well, but their member is still fetching its first snapshot.
+            // A member that has lost its disk also has a new id, but reports index 0 until its first snapshot.
             isActive |= tables.newUntilNanos() - nowNanos > 0 && member.durable() > 0 && member.durable() < trimPoint;
         }
         tablesByNode = current;

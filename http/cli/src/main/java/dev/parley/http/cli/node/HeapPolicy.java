@@ -38,7 +38,7 @@ final class HeapPolicy {
     /** A merge of tables allocates as fast as a heavy load, but usually ends before a larger heap could repay its pauses. */
     private static final long LASTING_LOAD_NANOS = Duration.ofSeconds(10).toNanos();
 
-    /** Unlike a merge, an arriving fleet keeps what it allocates, so a later expansion would pause the node for much longer. */
+    /** Thousands of connecting clients fill the old generation this fast. Expanding the heap later would pause the node for longer. */
     private static final long PROMOTED_BYTES_PER_WINDOW = 24L << 20;
 
     /** This rate of allocation is far below the rate that expands the young generation, so the sizes do not alternate. */

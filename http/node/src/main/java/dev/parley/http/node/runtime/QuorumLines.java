@@ -44,7 +44,7 @@ public final class QuorumLines extends Filter<ILoggingEvent> {
     private static boolean isFalseAlarm(ILoggingEvent event) {
         String message = String.valueOf(event.getMessage());
         return switch (event.getLoggerName()) {
-            // This error quotes users' data, also in a healthy synchronization. DigestMismatchCounter takes its place.
+            // This error quotes users' data, and healthy servers log it too. DigestMismatchCounter reports real cases.
             case "org.apache.zookeeper.server.DataTree" -> message.startsWith("First digest mismatch");
             // A client may give up a slow handshake. The warning that follows has the cause.
             case "org.apache.zookeeper.server.NettyServerCnxnFactory" -> message.startsWith("Unsuccessful handshake");

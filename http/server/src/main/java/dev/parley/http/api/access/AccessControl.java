@@ -122,7 +122,7 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
 
     /** Returns why a request that was admitted earlier may not go on, if it may not. */
     public Optional<Replica.Refusal> lateRefusal(Caller caller) {
-        // The node may catch up at any moment, so the reason must be determined first.
+        // In the other order, a node that catches up in between would turn an outdated denial into a 403.
         Replica.Refusal reason = denial();
         return caller.isStillAllowed() ? Optional.empty() : Optional.of(reason);
     }
