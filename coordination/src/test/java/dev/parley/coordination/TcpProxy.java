@@ -25,6 +25,8 @@ public final class TcpProxy implements AutoCloseable {
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
     private volatile boolean isolated;
     private volatile boolean blocksClients;
+    private volatile long bytesUntilAction;
+    private volatile Runnable action = () -> {};
 
     private TcpProxy(ServerSocket listener, InetSocketAddress target) {
         this.listener = listener;
@@ -61,6 +63,12 @@ public final class TcpProxy implements AutoCloseable {
     /** {@link #cut} when so many bytes more have come from clients; once. */
     public void cutAfter(long bytes) {
         leftUntilCut.set(bytes);
+    }
+
+    /** Each new connection runs the action, and waits for it, when its client has sent so many bytes. */
+    public void onEachConnectionAfter(long bytes, Runnable action) {
+        this.action = action;
+        bytesUntilAction = bytes;
     }
 
     /** What is sent on the present connections arrives nowhere from now on, and neither side is told. New ones are let through. */
@@ -110,11 +118,13 @@ public final class TcpProxy implements AutoCloseable {
             client.setTcpNoDelay(true);
             server.setTcpNoDelay(true);
             Thread back = Thread.ofVirtual().start(() -> pump(server, client, count -> {}));
+            var leftUntilAction = new AtomicLong(bytesUntilAction);
             pump(client, server, count -> {
                 if (blocksClients) {
                     ended.join();
                 }
-                cutWhenDue(count);
+                runWhenDue(leftUntilCut, count, this::cut);
+                runWhenDue(leftUntilAction, count, action);
             });
             back.join();
             open.remove(server);
@@ -127,10 +137,10 @@ public final class TcpProxy implements AutoCloseable {
         }
     }
 
-    private void cutWhenDue(int count) {
-        long before = leftUntilCut.getAndAdd(-count);
+    private static void runWhenDue(AtomicLong bytesLeft, int count, Runnable due) {
+        long before = bytesLeft.getAndAdd(-count);
         if (before > 0 && before <= count) {
-            cut();
+            due.run();
         }
     }
 

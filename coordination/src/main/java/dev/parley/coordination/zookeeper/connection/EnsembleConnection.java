@@ -91,10 +91,16 @@ public final class EnsembleConnection implements AutoCloseable {
 
     /** Starts connecting and returns at once. */
     public static EnsembleConnection open(Ensemble ensemble, ConnectionConfig config) {
+        EnsembleConnection connection = openWithoutHeartbeats(ensemble, config);
+        connection.heartbeats.start();
+        return connection;
+    }
+
+    /** Like {@link #open}, for a caller that must not mistake the move away from a slow server for a connection that the server closed. */
+    public static EnsembleConnection openWithoutHeartbeats(Ensemble ensemble, ConnectionConfig config) {
         JvmSettings.apply();
         EnsembleConnection connection = new EnsembleConnection(ensemble, config);
         connection.curator.start();
-        connection.heartbeats.start();
         return connection;
     }
 

@@ -57,14 +57,17 @@ public final class EntrySizeProbe {
     /** Goes upwards, so that a server with the default limit sees only one size that it does not accept. */
     private static OptionalInt tryLarger(Ensemble ensemble, ConnectionConfig config, UUID probe) {
         int accepted = 0;
-        for (int attempt = 0; attempt < ATTEMPTS && accepted < LARGER_PACKETS.length; attempt++) {
-            try (EnsembleConnection connection = EnsembleConnection.open(ensemble, config)) {
+        int failuresOfNextSize = 0;
+        while (failuresOfNextSize < ATTEMPTS && accepted < LARGER_PACKETS.length) {
+            try (EnsembleConnection connection = EnsembleConnection.openWithoutHeartbeats(ensemble, config)) {
                 if (!connection.awaitConnected(CONNECT_MILLIS_MAX)) {
                     return OptionalInt.empty();
                 }
                 while (accepted < LARGER_PACKETS.length && receives(connection, probe, LARGER_PACKETS[accepted])) {
                     accepted++;
+                    failuresOfNextSize = 0;
                 }
+                failuresOfNextSize++;
             } catch (KeeperException unanswered) {
                 return OptionalInt.empty();
             }
@@ -88,7 +91,7 @@ public final class EntrySizeProbe {
     private static OptionalInt tryAll(Ensemble ensemble, ConnectionConfig config, UUID probe) {
         for (int attempt = 0; attempt < SIZES.length * ATTEMPTS; attempt++) {
             int bytes = SIZES[attempt / ATTEMPTS];
-            try (EnsembleConnection connection = EnsembleConnection.open(ensemble, config)) {
+            try (EnsembleConnection connection = EnsembleConnection.openWithoutHeartbeats(ensemble, config)) {
                 if (!connection.awaitConnected(CONNECT_MILLIS_MAX)) {
                     return OptionalInt.empty();
                 }

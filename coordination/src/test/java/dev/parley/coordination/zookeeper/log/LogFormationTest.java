@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import dev.parley.coordination.TcpProxy;
 import dev.parley.coordination.TestConnections;
 import dev.parley.coordination.TestServers;
+import dev.parley.coordination.zookeeper.connection.ConnectionConfig;
 import dev.parley.coordination.zookeeper.connection.Ensemble;
 import dev.parley.coordination.zookeeper.connection.EnsembleConnection;
 import dev.parley.coordination.zookeeper.server.EmbeddedZooKeeper;
@@ -19,9 +20,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -175,11 +178,44 @@ final class LogFormationTest {
         form(Optional.empty(), true);
         try (TcpProxy proxy = TcpProxy.to(server.clientPort())) {
             proxy.cutAfter(500_000);
-            assertEquals(
-                    OptionalInt.of(JvmSettings.PACKET_BYTES_MAX - JvmSettings.PACKET_OVERHEAD_BYTES),
-                    EntrySizeProbe.largestEntryBytes(
-                            new Ensemble.External(proxy.connectString()), TestConnections.CONFIG, new UUID(0, 3)));
+            assertProbeFindsTheLargestSize(proxy.connectString());
         }
+    }
+
+    @Test
+    void connectionsThatBreakAtDifferentSizesDoNotMakeAnEntryTooLarge() {
+        form(Optional.empty(), true);
+        try (TcpProxy proxy = TcpProxy.to(server.clientPort())) {
+            proxy.cutAfter(2_000_000);
+            proxy.onEachConnectionAfter(9_000_000, proxy::cut);
+            assertProbeFindsTheLargestSize(proxy.connectString());
+        }
+    }
+
+    @Test
+    void slowServersDoNotMakeAnEntryTooLarge() {
+        form(Optional.empty(), true);
+        // A node leaves a server after a quarter of the session timeout, and ZooKeeper's client after two thirds.
+        long delayNanos = ConnectionConfig.SESSION_TIMEOUT_DEFAULT.toNanos() / 3;
+        try (TcpProxy first = TcpProxy.to(server.clientPort());
+                TcpProxy second = TcpProxy.to(server.clientPort())) {
+            Runnable delay = () -> new CompletableFuture<Boolean>()
+                    .completeOnTimeout(true, delayNanos, TimeUnit.NANOSECONDS)
+                    .join();
+            first.onEachConnectionAfter(3_000_000, delay);
+            second.onEachConnectionAfter(3_000_000, delay);
+            assertProbeFindsTheLargestSize(first.connectString() + "," + second.connectString());
+        }
+    }
+
+    private static void assertProbeFindsTheLargestSize(String servers) {
+        var config = new ConnectionConfig(
+                TestConnections.CONFIG.namespace(),
+                TestConnections.CONFIG.secret(),
+                ConnectionConfig.SESSION_TIMEOUT_DEFAULT);
+        assertEquals(
+                OptionalInt.of(JvmSettings.PACKET_BYTES_MAX - JvmSettings.PACKET_OVERHEAD_BYTES),
+                EntrySizeProbe.largestEntryBytes(new Ensemble.External(servers), config, new UUID(0, 3)));
     }
 
     @Test
