@@ -37,7 +37,7 @@ public final class QuorumLines extends Filter<ILoggingEvent> {
         IThrowableProxy thrown = event.getThrowableProxy();
         boolean usual = thrown == null
                 ? TALKATIVE.contains(event.getLoggerName()) && event.getLevel() != Level.ERROR
-                : ENDS.contains(thrown.getClassName());
+                : isEndOfConnection(event);
         return usual ? FilterReply.DENY : FilterReply.NEUTRAL;
     }
 
@@ -49,11 +49,17 @@ public final class QuorumLines extends Filter<ILoggingEvent> {
             // A client may give up a slow handshake. The warning that follows has the cause.
             case "org.apache.zookeeper.server.NettyServerCnxnFactory" -> message.startsWith("Unsuccessful handshake");
             // Closing a leader latch interrupts its wait for a connection.
-            case "org.apache.curator.framework.recipes.AfterConnectionEstablished" ->
-                event.getThrowableProxy() != null
-                        && ENDS.contains(event.getThrowableProxy().getClassName());
+            case "org.apache.curator.framework.recipes.AfterConnectionEstablished" -> isEndOfConnection(event);
+            // With TLS, the client logs an error for a reset connection, and for a reply that overtakes the handshake.
+            // The client then connects again, and the node itself reports an outage that lasts.
+            case "org.apache.zookeeper.ClientCnxnSocketNetty" -> isEndOfConnection(event);
             default -> false;
         };
+    }
+
+    private static boolean isEndOfConnection(ILoggingEvent event) {
+        IThrowableProxy thrown = event.getThrowableProxy();
+        return thrown != null && ENDS.contains(thrown.getClassName());
     }
 
     /** ZooKeeper calls this routine event a severe error. {@code ServingMember} logs an accurate line instead. */

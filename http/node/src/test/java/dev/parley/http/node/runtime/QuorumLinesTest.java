@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.util.Map;
+import javax.net.ssl.SSLHandshakeException;
 import org.apache.zookeeper.server.quorum.Leader.XidRolloverException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -58,6 +59,13 @@ final class QuorumLinesTest {
                     assertEquals(FilterReply.DENY, new QuorumLines().decide(alarm));
                     assertEquals(FilterReply.NEUTRAL, reply(logger, Level.ERROR, new IOException("no space")));
                 });
+    }
+
+    @Test
+    void aClientThatMustConnectAgainIsNoErrorUnlessTlsHasFailed() {
+        String logger = "org.apache.zookeeper.ClientCnxnSocketNetty";
+        assertEquals(FilterReply.DENY, reply(logger, Level.ERROR, new EOFException()));
+        assertEquals(FilterReply.NEUTRAL, reply(logger, Level.ERROR, new SSLHandshakeException("unknown CA")));
     }
 
     @Test
