@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.JobCommand;
+import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.LivenessCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.PlacementCommand;
@@ -30,10 +32,10 @@ final class JobHandlerTest {
     private static final Bytes JSON = Bytes.utf8("{}");
 
     private final StateScript script = new StateScript();
+    private final long epoch = script.leadUpgraded();
     private final long token;
 
     JobHandlerTest() {
-        long epoch = script.leadUpgraded();
         String node = StateScript.NODE;
         script.run(new LivenessCommand.Enter(node, new UUID(5, 1), "1", List.of(), 1, LivenessCommand.Origin.NONE));
         script.run(new ProcessCommand.PutProcess("job", specification("{}")));
@@ -104,6 +106,23 @@ final class JobHandlerTest {
                         "process_run_recovered 4",
                         "process_run_failed 1"),
                 events());
+    }
+
+    @Test
+    void anOlderJobIsAccountableFromTheFirstTickAfterTheUpgrade() {
+        tickLater();
+        assertEquals(0, status().activeSinceMillis());
+
+        script.run(new LeaderCommand.RaiseFormatLevel(epoch, EntryCodec.LEVEL_OF_MISSED_RUNS));
+        tickLater();
+        long firstTick = script.clockMillis;
+        tickLater();
+        assertEquals(firstTick, status().activeSinceMillis());
+    }
+
+    private void tickLater() {
+        script.clockMillis += 1_000;
+        script.run(new LeaderCommand.Tick(epoch, script.clockMillis));
     }
 
     @Test
