@@ -13,6 +13,9 @@ final class SessionState {
     private long lastServedNanos;
     private long lastConnectedNanos;
 
+    /** After a quick election, the node gets a second grace period in which to apply what the others have written meanwhile. */
+    private boolean reconnectedInTime;
+
     /** @param graceNanos how long an absence may be before requests are refused */
     SessionState(long graceNanos, long startNanos) {
         this.graceNanos = graceNanos;
@@ -39,6 +42,7 @@ final class SessionState {
     /** @return whether the session is another than before */
     boolean onConnected(long session, long nowNanos) {
         noteAbsence(nowNanos);
+        reconnectedInTime = nowNanos - lastServedNanos <= graceNanos;
         connected = true;
         overQuota = false;
         if (session == phase.session()) {
@@ -61,6 +65,7 @@ final class SessionState {
             lastConnectedNanos = nowNanos;
         }
         connected = false;
+        reconnectedInTime = false;
     }
 
     /** Holds until the log is connected again. */
@@ -114,6 +119,7 @@ final class SessionState {
     /** @return false when that was known */
     boolean onBehind(long nowNanos) {
         noteAbsence(nowNanos);
+        reconnectedInTime = false;
         boolean first = !(phase instanceof SessionPhase.Behind);
         phase = new SessionPhase.Behind(phase.session());
         return first;
@@ -143,7 +149,8 @@ final class SessionState {
         if (overQuota) {
             return Optional.of(Refusal.ENSEMBLE_QUOTA);
         }
-        if (isPresent() || servedOnce && nowNanos - lastServedNanos <= graceNanos) {
+        long absenceNanosMax = reconnectedInTime ? 2 * graceNanos : graceNanos;
+        if (isPresent() || servedOnce && nowNanos - lastServedNanos <= absenceNanosMax) {
             return Optional.empty();
         }
         return Optional.of(connected ? Refusal.NOT_READY : Refusal.NO_QUORUM);
