@@ -15,6 +15,7 @@ import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.store.data.MapView;
+import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Refusal;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Members;
@@ -22,11 +23,13 @@ import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 
 /** {@code /v1/members/<id>:promote}, {@code :demote} and {@code :replace}: changes of the voters. */
 public final class VoterResource implements Resource {
 
     private static final List<String> TIMEOUT = List.of("timeout");
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final NodeFacts facts;
 
@@ -90,7 +93,10 @@ public final class VoterResource implements Resource {
         if (request.hasHeader("Parley-Fence")) {
             throw Problem.header("Parley-Fence", "Changing the voters does not support the Parley-Fence header.");
         }
-        try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), timeout).open(request.replica())) {
+        Duration left = timeout.minus(change.promoted()
+                .map(node -> awaitRegistration(request.replica(), node, timeout.dividedBy(2)))
+                .orElse(Duration.ZERO));
+        try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), left).open(request.replica())) {
             change.promoted().ifPresent(node -> requireMember(read.view(), node));
             // A voter keeps its seat when its registration is removed.
             change.demoted().filter(node -> !votes(node)).ifPresent(node -> requireMember(read.view(), node));
@@ -98,7 +104,7 @@ public final class VoterResource implements Resource {
                 throw Outcomes.refusal(Refusal.UPGRADE_UNFINISHED);
             }
         }
-        switch (facts.voters().change(change, timeout)) {
+        switch (facts.voters().change(change, left)) {
             case ChangeResult.Committed committed -> {}
             case ChangeResult.Refused(String reason) ->
                 throw Problem.of(ProblemType.VOTER_CHANGE_REFUSED, reason + ".");
@@ -110,6 +116,27 @@ public final class VoterResource implements Resource {
                         ProblemType.UNKNOWN_OUTCOME,
                         "The change was not confirmed in time: " + reason + ". It is safe to repeat the request.");
         }
+    }
+
+    /** A new node is ready a moment before it has registered, and a script may promote it at once. Returns the time spent waiting. */
+    private Duration awaitRegistration(Replica replica, String node, Duration limit) {
+        Duration waited = Duration.ZERO;
+        while (waited.plus(POLL_INTERVAL).compareTo(limit) <= 0 && isRegistering(replica, node)) {
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+            waited = waited.plus(POLL_INTERVAL);
+        }
+        return waited;
+    }
+
+    private boolean isRegistering(Replica replica, String node) {
+        return facts.alive().contains(node)
+                && replica.view()
+                        .map(newest -> {
+                            try (newest) {
+                                return Members.find(newest, node).isEmpty();
+                            }
+                        })
+                        .orElse(false);
     }
 
     private static void requireMember(MapView view, String node) {
