@@ -65,7 +65,7 @@ public final class TcpProxy implements AutoCloseable {
         leftUntilCut.set(bytes);
     }
 
-    /** Each new connection runs the action, and waits for it, when its client has sent so many bytes. */
+    /** When the client of a new connection has sent this many bytes, the proxy runs the action before it forwards more. */
     public void onEachConnectionAfter(long bytes, Runnable action) {
         this.action = action;
         bytesUntilAction = bytes;
