@@ -50,8 +50,8 @@ public final class QuorumLines extends Filter<ILoggingEvent> {
             case "org.apache.zookeeper.server.NettyServerCnxnFactory" -> message.startsWith("Unsuccessful handshake");
             // Closing a leader latch interrupts its wait for a connection.
             case "org.apache.curator.framework.recipes.AfterConnectionEstablished" -> isEndOfConnection(event);
-            // With TLS, the client logs an error for a reset connection, and for a reply that overtakes the handshake.
-            // The client then connects again, and the node itself reports an outage that lasts.
+            // With TLS, ZooKeeper's client logs an error for a reset connection or an incomplete handshake reply.
+            // The client then reconnects. If that fails too, NodeMonitor logs the outage.
             case "org.apache.zookeeper.ClientCnxnSocketNetty" -> isEndOfConnection(event);
             default -> false;
         };
