@@ -61,8 +61,13 @@ final class SingletonWorkload implements Workload {
                 : new Call("owner", name, Json.NULL, node -> owner(node, name));
     }
 
+    /** Restarts a process that no other node can take. Otherwise, a short run on one node might replace no instance, and have no verdict. */
     static Completion steer(NodeClient node, String name, String verb) {
-        return Completion.ofWrite(node.send("POST", "/v1/processes/" + name + ":" + verb), Json.of(verb));
+        Reply reply = node.send("POST", "/v1/processes/" + name + ":" + verb);
+        if (verb.equals("migrate") && reply.member("type").asText().endsWith(":process-immovable")) {
+            return steer(node, name, "restart");
+        }
+        return Completion.ofWrite(reply, Json.of(verb));
     }
 
     static Completion owner(NodeClient node, String name) {
