@@ -8,6 +8,7 @@ import dev.parley.consistency.client.NodeClient;
 import dev.parley.consistency.cluster.Endpoints;
 import dev.parley.consistency.json.Json;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
@@ -27,7 +28,7 @@ final class SingletonWorkloadTest {
 
     /** Asks a server that accepts restarts, and responds to migrations with the given problem. */
     private static Completion migrate(int status, String problemType) throws IOException {
-        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/v1/processes/job:migrate", exchange -> {
             byte[] body = ("{\"type\":\"" + problemType + "\"}").getBytes(UTF_8);
             exchange.sendResponseHeaders(status, body.length);
