@@ -12,7 +12,8 @@ import java.util.concurrent.TimeUnit;
 /** Copies the body of an answer into a file. */
 final class Download {
     private static final int BUFFER_BYTES = 64 << 10;
-    private static final long BYTES_MAX = 512L << 20;
+    // A backup that follows the loads of the soak maintenance includes their history, which can exceed 512 MiB.
+    private static final long BYTES_MAX = 8L << 30;
     private static final Duration DURATION_MAX = Duration.ofMinutes(3);
 
     private Download() {}
@@ -20,7 +21,7 @@ final class Download {
     /**
      * A large backup over TLS is slow on a busy machine, so only silence ends a download early.
      *
-     * @throws IOException if the response breaks off, stalls, or exceeds three minutes or 512 MiB; the file is then incomplete
+     * @throws IOException if the response breaks off, stalls, or exceeds three minutes or 8 GiB; the file is then incomplete
      */
     static void copy(InputStream body, Path file, Duration idleTimeout) throws IOException {
         long deadline = System.nanoTime() + DURATION_MAX.toNanos();
