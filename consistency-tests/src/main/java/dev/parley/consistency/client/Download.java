@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 /** Copies the body of an answer into a file. */
 final class Download {
     private static final int BUFFER_BYTES = 64 << 10;
-    // A backup that follows the loads of the soak maintenance includes their history, which can exceed 512 MiB.
+    // The maintenance soak writes so much history that a backup can exceed 512 MiB.
     private static final long BYTES_MAX = 8L << 30;
     private static final Duration DURATION_MAX = Duration.ofMinutes(3);
 

@@ -61,7 +61,10 @@ final class SingletonWorkload implements Workload {
                 : new Call("owner", name, Json.NULL, node -> owner(node, name));
     }
 
-    /** Restarts a process that no other node can take. Otherwise, a short run on one node might replace no instance, and have no verdict. */
+    /**
+     * Migrates or restarts a process. If no other node can take the process, a restart replaces the migration, because a run in which this
+     * operation never succeeds has no verdict.
+     */
     static Completion steer(NodeClient node, String name, String verb) {
         Reply reply = node.send("POST", "/v1/processes/" + name + ":" + verb);
         if (verb.equals("migrate") && reply.member("type").asText().endsWith(":process-immovable")) {

@@ -26,7 +26,7 @@ final class SingletonWorkloadTest {
         assertEquals(Completion.unknown(Json.of("migrate"), "504 about:blank"), migrate(504, "about:blank"));
     }
 
-    /** Asks a server that accepts restarts, and responds to migrations with the given problem. */
+    /** Requests a migration from a stub server, which responds with the given problem but accepts any restart. */
     private static Completion migrate(int status, String problemType) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/v1/processes/job:migrate", exchange -> {
