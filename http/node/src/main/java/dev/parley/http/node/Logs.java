@@ -16,6 +16,7 @@ import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.util.FileSize;
 import dev.parley.http.node.config.LogSettings;
+import dev.parley.http.node.runtime.CuratorLines;
 import dev.parley.http.node.runtime.LogLines;
 import dev.parley.http.node.runtime.QueuedAppender;
 import dev.parley.http.node.runtime.QuorumLines;
@@ -96,6 +97,7 @@ public final class Logs extends ContextAwareBase implements Configurator {
 
     private static void attach(LoggerContext context, Appender<ILoggingEvent> appender, Level level) {
         appender.addFilter(new QuorumLines());
+        appender.addFilter(new CuratorLines());
         Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
         root.setLevel(level);
         root.addAppender(appender);

@@ -25,12 +25,9 @@ public final class QuorumLines extends Filter<ILoggingEvent> {
             "java.net.ConnectException",
             "java.net.SocketException");
 
-    private static final Set<String> CURATOR_CLOSED =
-            Set.of("Client is not started", "Expected state [STARTED] was [STOPPED]");
-
     @Override
     public FilterReply decide(ILoggingEvent event) {
-        if (isCounterRollover(event.getThrowableProxy()) || isFalseAlarm(event) || isFromClosedCurator(event)) {
+        if (isCounterRollover(event.getThrowableProxy()) || isFalseAlarm(event)) {
             return FilterReply.DENY;
         }
         // A follower's sending thread reports the end of its connection as a severe error, through another logger.
@@ -51,24 +48,11 @@ public final class QuorumLines extends Filter<ILoggingEvent> {
             case "org.apache.zookeeper.server.DataTree" -> message.startsWith("First digest mismatch");
             // A client may give up a slow handshake. The warning that follows has the cause.
             case "org.apache.zookeeper.server.NettyServerCnxnFactory" -> message.startsWith("Unsuccessful handshake");
-            // Closing a leader latch interrupts its wait for a connection.
-            case "org.apache.curator.framework.recipes.AfterConnectionEstablished" -> isEndOfConnection(event);
             // With TLS, ZooKeeper's client logs an error for a reset connection or an incomplete handshake reply.
             // The client then reconnects. If that fails too, NodeMonitor logs the outage.
             case "org.apache.zookeeper.ClientCnxnSocketNetty" -> isEndOfConnection(event);
             default -> false;
         };
-    }
-
-    /**
-     * If a node stops while a recipe has a request in flight, Curator tries to clean up through the closed client. That failure is harmless,
-     * because the recipes' ephemeral znodes end with the session.
-     */
-    private static boolean isFromClosedCurator(ILoggingEvent event) {
-        IThrowableProxy thrown = event.getThrowableProxy();
-        return event.getLoggerName().startsWith("org.apache.curator.")
-                && thrown != null
-                && CURATOR_CLOSED.contains(String.valueOf(thrown.getMessage()));
     }
 
     private static boolean isEndOfConnection(ILoggingEvent event) {

@@ -1,7 +1,6 @@
 package dev.parley.http.node.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
@@ -10,13 +9,9 @@ import ch.qos.logback.core.spi.FilterReply;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.util.Map;
 import javax.net.ssl.SSLHandshakeException;
-import org.apache.curator.framework.CuratorFrameworkFactory;
-import org.apache.curator.retry.RetryOneTime;
 import org.apache.zookeeper.server.quorum.Leader.XidRolloverException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -50,9 +45,7 @@ final class QuorumLinesTest {
                         "org.apache.zookeeper.server.DataTree",
                         "First digest mismatch on txn: {}",
                         "org.apache.zookeeper.server.NettyServerCnxnFactory",
-                        "Unsuccessful handshake with session 0x{}",
-                        "org.apache.curator.framework.recipes.AfterConnectionEstablished",
-                        "An error occurred")
+                        "Unsuccessful handshake with session 0x{}")
                 .forEach((logger, message) -> {
                     var alarm = new LoggingEvent(
                             "",
@@ -71,26 +64,6 @@ final class QuorumLinesTest {
         String logger = "org.apache.zookeeper.ClientCnxnSocketNetty";
         assertEquals(FilterReply.DENY, reply(logger, Level.ERROR, new EOFException()));
         assertEquals(FilterReply.NEUTRAL, reply(logger, Level.ERROR, new SSLHandshakeException("unknown CA")));
-    }
-
-    @Test
-    void aRecipeThatOutlivesCuratorIsNoError() throws IOException {
-        String logger = "org.apache.curator.framework.imps.CuratorFrameworkImpl";
-        try (var server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-            var curator = CuratorFrameworkFactory.newClient(
-                    "127.0.0.1:" + server.getLocalPort(), 200, 200, new RetryOneTime(1));
-            var client = curator.getZookeeperClient();
-            curator.start();
-            curator.close();
-            // The exceptions are real, so that this test fails if Curator rewords them.
-            var underWay = assertThrows(IllegalStateException.class, client::getZooKeeper);
-            var begunLater = assertThrows(IllegalStateException.class, curator::delete);
-
-            assertEquals(FilterReply.DENY, reply(logger, Level.ERROR, underWay));
-            assertEquals(FilterReply.DENY, reply(logger, Level.ERROR, begunLater));
-            assertEquals(FilterReply.NEUTRAL, reply("dev.parley.http.node.Node", Level.ERROR, underWay));
-            assertEquals(FilterReply.NEUTRAL, reply(logger, Level.ERROR, new IllegalStateException()));
-        }
     }
 
     @Test

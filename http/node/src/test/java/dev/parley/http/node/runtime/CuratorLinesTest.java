@@ -1,0 +1,122 @@
+package dev.parley.http.node.runtime;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.LoggingEvent;
+import ch.qos.logback.core.AppenderBase;
+import ch.qos.logback.core.spi.FilterReply;
+import dev.parley.coordination.TestConnections;
+import dev.parley.coordination.TestServers;
+import dev.parley.coordination.zookeeper.recipe.LeaderHint;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.framework.recipes.leader.LeaderLatch;
+import org.apache.curator.retry.RetryOneTime;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.Code;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
+
+final class CuratorLinesTest {
+    private static final String LOGGER = "org.apache.curator.framework.imps.CuratorFrameworkImpl";
+
+    private static FilterReply reply(String logger, Throwable thrown) {
+        return reply(logger, "text", thrown);
+    }
+
+    private static FilterReply reply(String logger, String message, Throwable thrown) {
+        var event = new LoggingEvent(
+                "", new LoggerContext().getLogger(logger), Level.ERROR, message, thrown, new Object[0]);
+        return new CuratorLines().decide(event);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CONNECTIONLOSS, DENY",
+        "SESSIONEXPIRED, DENY",
+        "SESSIONMOVED, DENY",
+        "NOAUTH, NEUTRAL",
+        "AUTHFAILED, NEUTRAL"
+    })
+    void aFailedRequestIsAnErrorUnlessAReconnectionRepairsIt(Code code, FilterReply expected) {
+        assertEquals(expected, reply(LOGGER, KeeperException.create(code, "/election")));
+        assertEquals(expected, reply(LOGGER, "getChildren() failed (rc = " + code.intValue() + ")", null));
+    }
+
+    @Test
+    void anInterruptedRecipeIsNoError() {
+        assertEquals(FilterReply.DENY, reply(LOGGER, new InterruptedException()));
+        assertEquals(FilterReply.NEUTRAL, reply(LOGGER, new IOException("no space")));
+    }
+
+    @Test
+    void aRecipeThatOutlivesCuratorIsNoError() throws IOException {
+        try (var server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            var curator = CuratorFrameworkFactory.newClient(
+                    "127.0.0.1:" + server.getLocalPort(), 200, 200, new RetryOneTime(1));
+            var client = curator.getZookeeperClient();
+            curator.start();
+            curator.close();
+            // The exceptions are real, so that this test fails if Curator rewords them.
+            var underWay = assertThrows(IllegalStateException.class, client::getZooKeeper);
+            var begunLater = assertThrows(IllegalStateException.class, curator::delete);
+
+            assertEquals(FilterReply.DENY, reply(LOGGER, underWay));
+            assertEquals(FilterReply.DENY, reply(LOGGER, begunLater));
+            assertEquals(FilterReply.NEUTRAL, reply("dev.parley.http.node.Node", underWay));
+            assertEquals(FilterReply.NEUTRAL, reply(LOGGER, new IllegalStateException()));
+        }
+    }
+
+    @Test
+    void aLatchWithoutItsZnodeLeadsAgainAndLogsNoError(@TempDir Path directory) throws Exception {
+        var errors = new LinkedBlockingQueue<ILoggingEvent>();
+        var appender = new AppenderBase<ILoggingEvent>() {
+            @Override
+            protected void append(ILoggingEvent event) {
+                if (event.getLevel() == Level.ERROR) {
+                    errors.add(event);
+                }
+            }
+        };
+        appender.start();
+        var logger = (Logger) LoggerFactory.getLogger(LeaderLatch.class);
+        logger.setLevel(Level.ERROR);
+        logger.addAppender(appender);
+        var hints = new LinkedBlockingQueue<Boolean>();
+        try (var server = TestServers.startSingle(directory);
+                var connection = TestConnections.open(server.connectString());
+                var hint = LeaderHint.open(connection, "n1", hints::add)) {
+            hint.stand();
+            assertEquals(true, hints.poll(1, TimeUnit.MINUTES));
+
+            // An expiry at the client leaves the znode in place until the server's timeout.
+            String election = connection.path("/election/leader");
+            String znode = connection.curator().getChildren().forPath(election).getFirst();
+            connection.curator().delete().forPath(election + "/" + znode);
+            TestConnections.expire(connection);
+
+            assertEquals(false, hints.poll(1, TimeUnit.MINUTES));
+            assertEquals(true, hints.poll(1, TimeUnit.MINUTES));
+            assertNotNull(errors.peek(), "Curator no longer logs the reset as an error");
+            errors.forEach(error -> assertEquals(FilterReply.DENY, new CuratorLines().decide(error), error.toString()));
+        } finally {
+            logger.detachAppender(appender);
+            logger.setLevel(null);
+        }
+    }
+}
