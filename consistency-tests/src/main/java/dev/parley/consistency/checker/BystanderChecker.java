@@ -34,6 +34,9 @@ public final class BystanderChecker implements Checker {
     /** The period from a node's SIGTERM to its exit. The node is not probed again until it is ready. */
     public static final String STOP = "stop";
 
+    /** The period in which the suite pauses a node for a full garbage collection, in order to measure the live heap. */
+    public static final String FORCED_COLLECTION = "forced-collection";
+
     /** The period in which late watches resume. No call may take longer than a second then. */
     public static final String CATCH_UP = "catch-up";
 
@@ -60,7 +63,7 @@ public final class BystanderChecker implements Checker {
     public Verdict check(History history, SearchLimits limits) {
         var periods = new MaintenancePeriods(history);
         List<Operation> calls = Operations.pair(history).stream()
-                .filter(call -> call.completedLine() > 0 && !probesStoppingNode(call, periods))
+                .filter(call -> call.completedLine() > 0 && !probesDuring(STOP, call, periods))
                 .toList();
         List<Finding> findings = Stream.of(
                         missedEvents(calls, periods),
@@ -78,9 +81,9 @@ public final class BystanderChecker implements Checker {
                 .and(evidence);
     }
 
-    private static boolean probesStoppingNode(Operation call, MaintenancePeriods periods) {
+    private static boolean probesDuring(String name, Operation call, MaintenancePeriods periods) {
         return call.f().equals(LIVEZ)
-                && periods.named(STOP).anyMatch(stop -> stop.node().equals(call.key()) && stop.overlaps(call));
+                && periods.named(name).anyMatch(period -> period.node().equals(call.key()) && period.overlaps(call));
     }
 
     private static Stream<Operation> succeeded(List<Operation> calls, String f) {
@@ -118,7 +121,8 @@ public final class BystanderChecker implements Checker {
                     probe ? "not-live" : kind, periods.when(call) + ", " + subject(call) + " failed: " + error));
         }
         if (periods.latencyMillis(call) > PROMPT_MILLIS
-                && (probe || periods.named(CATCH_UP).anyMatch(period -> period.overlaps(call)))) {
+                && (probe || periods.named(CATCH_UP).anyMatch(period -> period.overlaps(call)))
+                && !probesDuring(FORCED_COLLECTION, call, periods)) {
             return Optional.of(new Complaint(
                     probe ? "not-live" : "delayed", periods.when(call) + ", " + subject(call) + " was answered late"));
         }

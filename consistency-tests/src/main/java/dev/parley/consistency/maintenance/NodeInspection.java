@@ -1,5 +1,6 @@
 package dev.parley.consistency.maintenance;
 
+import dev.parley.consistency.checker.BystanderChecker;
 import dev.parley.consistency.checker.Finding;
 import dev.parley.consistency.checker.Verdict;
 import dev.parley.consistency.client.MachineProbe;
@@ -13,10 +14,14 @@ import java.util.stream.Stream;
 
 /** Checks what an operator would see and no client feels yet: errors in the logs, the findings of {@code doctor}, and leaks. */
 final class NodeInspection {
+    /** The old generation includes garbage, so each third of even the shortest trend needs a sample that follows a full collection. */
+    private static final int SAMPLES_PER_COLLECTION = ResourceTrend.SAMPLES_MIN / 3;
+
     private final MaintenanceSite site;
     private final ResourceTrend threads = new ResourceTrend("threads", 15);
     private final ResourceTrend descriptors = new ResourceTrend("descriptors", 30);
     private final ResourceTrend heap = new ResourceTrend("old_generation_mib", 32);
+    private int sampleCount;
 
     NodeInspection(MaintenanceSite site) {
         this.site = site;
@@ -26,6 +31,9 @@ final class NodeInspection {
     void sampleResources() {
         threads.add(countInProc("task"));
         descriptors.add(countInProc("fd"));
+        if (sampleCount++ % SAMPLES_PER_COLLECTION == 0) {
+            collectGarbage();
+        }
         String line = FailedCall.unlessSuccess(MachineProbe.ask(site.target(), "GET", "/metrics"))
                 .text()
                 .lines()
@@ -33,6 +41,14 @@ final class NodeInspection {
                 .findFirst()
                 .orElseThrow(() -> new FailedCall("the metrics lack the old generation"));
         heap.add((long) Double.parseDouble(line.substring(line.lastIndexOf(' '))) >> 20);
+    }
+
+    private void collectGarbage() {
+        Machine node = site.target();
+        site.period(
+                BystanderChecker.FORCED_COLLECTION,
+                node.name(),
+                () -> node.shell("/opt/parley/runtime/bin/jcmd 1 GC.run"));
     }
 
     private long countInProc(String directory) {

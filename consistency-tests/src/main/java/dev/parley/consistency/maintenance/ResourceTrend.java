@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  * of each third of the run, and needs a rise in both steps.
  */
 final class ResourceTrend {
-    private static final int SAMPLES_MIN = 30;
+    static final int SAMPLES_MIN = 30;
 
     private final String resource;
     private final long tolerance;

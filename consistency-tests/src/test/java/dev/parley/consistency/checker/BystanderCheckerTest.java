@@ -60,6 +60,9 @@ class BystanderCheckerTest {
         "catch-up, renew, '', 1001, OK, '', delayed",
         "stop, livez, n1, 2000, INFO, not connected, ''",
         "stop, livez, n2, 1, INFO, not connected, not-live",
+        "forced-collection, livez, n1, 2000, OK, '', ''",
+        "forced-collection, livez, n2, 2000, OK, '', not-live",
+        "forced-collection, livez, n1, 1, INFO, not connected, not-live",
         "lists, livez, n1, 1000, OK, '', ''",
         "lists, livez, n1, 1001, OK, '', not-live"
     })
