@@ -26,11 +26,18 @@ final class SharedEvents {
     /** What was made last, of which watches that are not far behind want more. */
     private static final long BYTES_MAX = (int) MemoryBudget.SHARED_WATCH_EVENTS.bytes();
 
+    /** The objects around the content of a cache entry and of an event. A typical small event takes far less memory than they do. */
+    private static final int ENTRY_BYTES = 240;
+
+    private static final int EVENT_BYTES = 260;
+
     private final Cache<Wanted, List<Event>> recent = CacheBuilder.newBuilder()
             .maximumWeight(BYTES_MAX)
-            .weigher((Wanted wanted, List<Event> events) -> events.stream()
-                    .mapToInt(event -> 150 + event.getKv().getKey().size() + event.getSerializedSize())
-                    .sum())
+            .weigher((Wanted wanted, List<Event> events) -> ENTRY_BYTES
+                    + events.stream()
+                            .mapToInt(event ->
+                                    EVENT_BYTES + event.getKv().getKey().size() + event.getSerializedSize())
+                            .sum())
             .build();
 
     /** How much more memory than its events a message takes on its way: as objects, and as the bytes or the JSON that are sent. */
