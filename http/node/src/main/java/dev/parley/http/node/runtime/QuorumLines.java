@@ -47,7 +47,11 @@ public final class QuorumLines extends Filter<ILoggingEvent> {
             // This error quotes users' data, and healthy servers log it too. DigestMismatchCounter reports real cases.
             case "org.apache.zookeeper.server.DataTree" -> message.startsWith("First digest mismatch");
             // A client may give up a slow handshake. The warning that follows has the cause.
-            case "org.apache.zookeeper.server.NettyServerCnxnFactory" -> message.startsWith("Unsuccessful handshake");
+            // A client's request may also arrive while the server closes the connection for an election.
+            case "org.apache.zookeeper.server.NettyServerCnxnFactory" ->
+                message.startsWith("Unsuccessful handshake") || message.startsWith("channelRead() on a closed");
+            // A former leader may return with an uncommitted proposal. Across epochs, only a snapshot removes it.
+            case SERVERS + "LearnerHandler" -> message.endsWith("fall back to use snapshot");
             // With TLS, ZooKeeper's client logs an error for a reset connection or an incomplete handshake reply.
             // The client then reconnects. If that fails too, NodeMonitor logs the outage.
             case "org.apache.zookeeper.ClientCnxnSocketNetty" -> isEndOfConnection(event);

@@ -10,11 +10,12 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
-import java.util.Map;
 import javax.net.ssl.SSLHandshakeException;
 import org.apache.zookeeper.server.quorum.Leader.XidRolloverException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class QuorumLinesTest {
     private static final String SERVERS = "org.apache.zookeeper.server.quorum.";
@@ -39,24 +40,19 @@ final class QuorumLinesTest {
         assertEquals(FilterReply.NEUTRAL, reply(logger, Level.ERROR, new Exception(new IOException("no space"))));
     }
 
-    @Test
-    void falseAlarmsAreDroppedButOtherErrorsOfTheirLoggersStay() {
-        Map.of(
-                        "org.apache.zookeeper.server.DataTree",
-                        "First digest mismatch on txn: {}",
-                        "org.apache.zookeeper.server.NettyServerCnxnFactory",
-                        "Unsuccessful handshake with session 0x{}")
-                .forEach((logger, message) -> {
-                    var alarm = new LoggingEvent(
-                            "",
-                            new LoggerContext().getLogger(logger),
-                            Level.ERROR,
-                            message,
-                            new InterruptedException(),
-                            new Object[0]);
-                    assertEquals(FilterReply.DENY, new QuorumLines().decide(alarm));
-                    assertEquals(FilterReply.NEUTRAL, reply(logger, Level.ERROR, new IOException("no space")));
-                });
+    @ParameterizedTest
+    @CsvSource({
+        "DataTree, First digest mismatch on txn: {}",
+        "NettyServerCnxnFactory, Unsuccessful handshake with session 0x{}",
+        "NettyServerCnxnFactory, channelRead() on a closed or closing NettyServerCnxn",
+        "quorum.LearnerHandler, Unhandled scenario for peer sid: {} fall back to use snapshot"
+    })
+    void falseAlarmsAreDroppedButOtherErrorsOfTheirLoggersStay(String source, String message) {
+        String logger = "org.apache.zookeeper.server." + source;
+        var alarm =
+                new LoggingEvent("", new LoggerContext().getLogger(logger), Level.ERROR, message, null, new Object[0]);
+        assertEquals(FilterReply.DENY, new QuorumLines().decide(alarm));
+        assertEquals(FilterReply.NEUTRAL, reply(logger, Level.ERROR, new IOException("no space")));
     }
 
     @Test
