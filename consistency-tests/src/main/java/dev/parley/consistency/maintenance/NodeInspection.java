@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** Checks what an operator would see and no client feels yet: errors in the logs, the findings of {@code doctor}, and leaks. */
 final class NodeInspection {
-    /** The old generation includes garbage, so each third of even the shortest trend needs a sample that follows a full collection. */
+    /** Only a sample after a full collection shows the live heap, and {@link ResourceTrend} needs one in each third of a run. */
     private static final int SAMPLES_PER_COLLECTION = ResourceTrend.SAMPLES_MIN / 3;
 
     private final MaintenanceSite site;

@@ -26,7 +26,7 @@ final class SharedEvents {
     /** What was made last, of which watches that are not far behind want more. */
     private static final long BYTES_MAX = (int) MemoryBudget.SHARED_WATCH_EVENTS.bytes();
 
-    /** The objects around the content of a cache entry and of an event. A typical small event takes far less memory than they do. */
+    /** The heap overhead of a cache entry and of an event. For a small event, the overhead far exceeds the key and the value. */
     private static final int ENTRY_BYTES = 240;
 
     private static final int EVENT_BYTES = 260;

@@ -104,7 +104,7 @@ final class CuratorLinesTest {
             hint.stand();
             assertEquals(true, hints.poll(1, TimeUnit.MINUTES));
 
-            // An expiry at the client leaves the znode in place until the server's timeout.
+            // The injected expiry does not reach the server, so the test deletes the znode itself.
             String election = connection.path("/election/leader");
             String znode = connection.curator().getChildren().forPath(election).getFirst();
             connection.curator().delete().forPath(election + "/" + znode);
