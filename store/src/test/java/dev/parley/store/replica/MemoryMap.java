@@ -4,16 +4,18 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.MapView;
 import dev.parley.store.data.RevisionRecord;
 import dev.parley.store.data.StateMap;
 import dev.parley.store.data.Version;
+import dev.parley.store.table.ImmutableCells;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/** The whole multi-version map in memory, never compacted. One thread writes, any may read at a revision. */
+/** The whole multi-version map in memory, never compacted. One thread writes, and the others read a {@link #snapshot}. */
 final class MemoryMap implements StateMap {
     /** Newest version of a key first. */
     private record Place(Keyspace keyspace, Bytes key, long revision) {
@@ -25,23 +27,38 @@ final class MemoryMap implements StateMap {
     }
 
     private final boolean shared;
+    private final long newestVisible;
     private volatile NavigableMap<Place, Version> versions;
     private volatile NavigableMap<Long, RevisionRecord> records;
-    private volatile NavigableMap<Bytes, Bytes> cells;
+    private volatile ImmutableCells cells;
 
     /** @param shared false is faster, and then all must be done by one thread */
     MemoryMap(boolean shared) {
         this.shared = shared;
+        newestVisible = Long.MAX_VALUE;
         versions = shared ? new ConcurrentSkipListMap<>(Place::order) : new TreeMap<>(Place::order);
         records = shared ? new ConcurrentSkipListMap<>() : new TreeMap<>();
-        cells = shared ? new ConcurrentSkipListMap<>() : new TreeMap<>();
+        cells = ImmutableCells.EMPTY;
     }
 
     private MemoryMap(MemoryMap other) {
         this(other.shared);
         versions.putAll(other.versions);
         records.putAll(other.records);
-        cells.putAll(other.cells);
+        cells = other.cells;
+    }
+
+    private MemoryMap(MemoryMap live, long revision) {
+        shared = live.shared;
+        newestVisible = revision;
+        versions = live.versions;
+        records = live.records;
+        cells = live.cells;
+    }
+
+    /** Returns the present cells and the history up to the revision. Later writes do not show in the result. */
+    MapView snapshot(long revision) {
+        return new MemoryMap(this, revision);
     }
 
     /** Another content in its place. */
@@ -72,17 +89,18 @@ final class MemoryMap implements StateMap {
 
     @Override
     public void putCell(Bytes name, Bytes content) {
-        cells.put(name, content);
+        cells = cells.with(name, content);
     }
 
     @Override
     public void removeCell(Bytes name) {
-        cells.remove(name);
+        cells = cells.without(name);
     }
 
     @Override
     public Optional<Version> at(Keyspace keyspace, Key key, long revision) {
-        Map.Entry<Place, Version> found = versions.ceilingEntry(new Place(keyspace, key.bytes(), revision));
+        Map.Entry<Place, Version> found =
+                versions.ceilingEntry(new Place(keyspace, key.bytes(), Math.min(revision, newestVisible)));
         return found != null
                         && found.getKey().keyspace() == keyspace
                         && found.getKey().key().equals(key.bytes())
@@ -104,7 +122,7 @@ final class MemoryMap implements StateMap {
                     || range.end().map(end -> place.key().compareTo(end) >= 0).orElse(false)) {
                 break;
             }
-            if (place.revision() <= revision) {
+            if (place.revision() <= Math.min(revision, newestVisible)) {
                 newest.putIfAbsent(place.key(), entry.getValue());
             }
         }
@@ -117,20 +135,16 @@ final class MemoryMap implements StateMap {
 
     @Override
     public Optional<RevisionRecord> revision(long revision) {
-        return Optional.ofNullable(records.get(revision));
+        return revision > newestVisible ? Optional.empty() : Optional.ofNullable(records.get(revision));
     }
 
     @Override
     public Optional<Bytes> cell(Bytes name) {
-        return Optional.ofNullable(cells.get(name));
+        return cells.get(name);
     }
 
     @Override
     public void cells(Bytes prefix, CellVisitor visitor) {
-        for (Map.Entry<Bytes, Bytes> entry : cells.tailMap(prefix, true).entrySet()) {
-            if (!entry.getKey().startsWith(prefix) || !visitor.visit(entry.getKey(), entry.getValue())) {
-                return;
-            }
-        }
+        cells.scan(prefix, visitor);
     }
 }

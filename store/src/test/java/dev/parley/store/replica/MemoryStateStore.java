@@ -22,7 +22,7 @@ public final class MemoryStateStore implements StateStore {
     private final long flushTakesNanos;
     private final MemoryMap map;
     private volatile Room room = Room.ENOUGH;
-    private volatile Position position;
+    private volatile View published;
     private Optional<MemoryMap> flushing = Optional.empty();
     private Position flushingPosition = Position.START;
     private long flushStartedNanos;
@@ -34,7 +34,7 @@ public final class MemoryStateStore implements StateStore {
         this.flushEveryNanos = flushEveryNanos;
         this.flushTakesNanos = flushTakesNanos;
         this.map = disk.content.copy();
-        this.position = disk.position;
+        this.published = viewAt(disk.position);
     }
 
     /** One that never flushes. */
@@ -76,16 +76,21 @@ public final class MemoryStateStore implements StateStore {
 
     @Override
     public void publish(Position next) {
+        Position position = position();
         LogIndex expected = position.applied().next();
         if (!next.applied().equals(expected) || next.revision() < position.revision()) {
             throw new IllegalStateException("published " + next + " after " + position);
         }
-        position = next;
+        published = viewAt(next);
+    }
+
+    private View viewAt(Position position) {
+        return new View(map.snapshot(position.revision()), position, disk.store);
     }
 
     @Override
     public Position position() {
-        return position;
+        return published.position();
     }
 
     @Override
@@ -111,17 +116,17 @@ public final class MemoryStateStore implements StateStore {
         }
         boolean due =
                 flushRequested && flushEveryNanos != Long.MAX_VALUE || nowNanos - flushStartedNanos >= flushEveryNanos;
-        if (flushing.isEmpty() && due && !position.equals(disk.position)) {
+        if (flushing.isEmpty() && due && !position().equals(disk.position)) {
             flushRequested = false;
             flushing = Optional.of(map.copy());
-            flushingPosition = position;
+            flushingPosition = position();
             flushStartedNanos = nowNanos;
         }
     }
 
     @Override
     public StateView view() {
-        return new View(map, position, disk.store);
+        return published;
     }
 
     @Override
@@ -130,7 +135,7 @@ public final class MemoryStateStore implements StateStore {
         disk.install((MemoryDisk.Copy) incoming);
         flushing = Optional.empty();
         map.become(disk.content);
-        position = disk.position;
+        published = viewAt(disk.position);
     }
 
     @Override
@@ -139,7 +144,7 @@ public final class MemoryStateStore implements StateStore {
     @Override
     public void close() {}
 
-    private record View(MemoryMap map, Position position, UUID store) implements StateView, ReadThrough {
+    private record View(MapView map, Position position, UUID store) implements StateView, ReadThrough {
         @Override
         public long configUnchangedSince() {
             long since = position.revision();

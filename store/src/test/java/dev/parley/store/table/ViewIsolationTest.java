@@ -12,6 +12,9 @@ import dev.parley.store.data.MapView;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.data.Version;
 import dev.parley.store.log.LogIndex;
+import dev.parley.store.replica.MemoryDisk;
+import dev.parley.store.replica.MemoryStateStore;
+import dev.parley.store.storage.StateStore;
 import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.ClusterState;
@@ -22,13 +25,27 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A view shows keys and cells as of the same log entry, whatever is applied while it is open. */
+/**
+ * A view shows keys and cells as of the same log entry, whatever is applied while it is open. The in-memory store must behave alike,
+ * because other tests read its views while a replica's thread applies entries.
+ */
+@ParameterizedClass(name = "in memory: {0}")
+@ValueSource(booleans = {false, true})
 final class ViewIsolationTest {
     private static final Bytes PREFIX = Bytes.utf8("cell/");
 
-    private final TableStore store = TableStore.open(
-            new SimulatedDisk(), TableConfig.DEFAULT.withFlushLogEntries(1), Runnable::run, () -> new UUID(1, 2));
+    private final StateStore store;
+
+    ViewIsolationTest(boolean inMemory) {
+        UUID id = new UUID(1, 2);
+        store = inMemory
+                ? new MemoryStateStore(new MemoryDisk(id), 0, 0)
+                : TableStore.open(
+                        new SimulatedDisk(), TableConfig.DEFAULT.withFlushLogEntries(1), Runnable::run, () -> id);
+    }
 
     @AfterEach
     void close() {
@@ -46,6 +63,15 @@ final class ViewIsolationTest {
     private void apply(long entry) {
         write(entry);
         store.publish(new Position(new LogIndex(entry), 0, entry));
+    }
+
+    private static void assertKeysAsOf(long entry, MapView view) {
+        List<Long> scanned = new ArrayList<>();
+        view.scan(Keyspace.KV, KeyRange.ALL, Long.MAX_VALUE, false, (key, live) -> scanned.add(live.modRevision()));
+        assertEquals(List.of(entry), scanned);
+        assertEquals(
+                entry,
+                view.at(Keyspace.KV, Key.of("a"), Long.MAX_VALUE).orElseThrow().modRevision());
     }
 
     private static void assertCellsAsOf(long entry, MapView view) {
@@ -96,6 +122,16 @@ final class ViewIsolationTest {
         assertCellsAsOf(2, store.map());
         try (StateView view = store.view()) {
             assertCellsAsOf(1, view);
+        }
+    }
+
+    @Test
+    void keysOfAHalfAppliedEntryAreVisibleOnlyToApply() {
+        apply(1);
+        write(2);
+        assertKeysAsOf(2, store.map());
+        try (StateView view = store.view()) {
+            assertKeysAsOf(1, view);
         }
     }
 
