@@ -8,7 +8,7 @@ import dev.parley.store.table.file.Layer.CellState;
 import java.util.Iterator;
 import java.util.Optional;
 
-/** Lends the {@link CellTree} to the in-memory store, which needs a cheap snapshot of its cells after every log entry too. */
+/** The cells of the in-memory store. This class wraps the package-private {@link CellTree}, so that a snapshot needs no copy. */
 public final class ImmutableCells {
     public static final ImmutableCells EMPTY = new ImmutableCells(CellTree.EMPTY);
 

@@ -9,6 +9,7 @@ import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.MapView;
+import dev.parley.store.data.RevisionRecord;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.data.Version;
 import dev.parley.store.log.LogIndex;
@@ -21,6 +22,7 @@ import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.RangeReader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
@@ -55,6 +57,7 @@ final class ViewIsolationTest {
     /** Rewrites a key and the revision, adds a cell, and removes the cell of the previous entry. */
     private void write(long entry) {
         store.map().put(Keyspace.KV, Key.of("a"), new Version.Live(1, entry, entry, 0, "", Bytes.EMPTY));
+        store.map().record(new RevisionRecord(entry, 0, "n1", "", List.of()));
         SystemKeys.putNumber(store.map(), SystemKeys.REVISION, entry);
         store.map().putCell(Bytes.utf8("cell/" + entry), Bytes.EMPTY);
         store.map().removeCell(Bytes.utf8("cell/" + (entry - 1)));
@@ -65,13 +68,15 @@ final class ViewIsolationTest {
         store.publish(new Position(new LogIndex(entry), 0, entry));
     }
 
-    private static void assertKeysAsOf(long entry, MapView view) {
+    private static void assertHistoryAsOf(long entry, MapView view) {
         List<Long> scanned = new ArrayList<>();
         view.scan(Keyspace.KV, KeyRange.ALL, Long.MAX_VALUE, false, (key, live) -> scanned.add(live.modRevision()));
         assertEquals(List.of(entry), scanned);
         assertEquals(
                 entry,
                 view.at(Keyspace.KV, Key.of("a"), Long.MAX_VALUE).orElseThrow().modRevision());
+        assertEquals(entry, view.revision(entry).orElseThrow().revision());
+        assertEquals(Optional.empty(), view.revision(entry + 1));
     }
 
     private static void assertCellsAsOf(long entry, MapView view) {
@@ -126,12 +131,12 @@ final class ViewIsolationTest {
     }
 
     @Test
-    void keysOfAHalfAppliedEntryAreVisibleOnlyToApply() {
+    void keysAndRevisionsOfAHalfAppliedEntryAreVisibleOnlyToApply() {
         apply(1);
         write(2);
-        assertKeysAsOf(2, store.map());
+        assertHistoryAsOf(2, store.map());
         try (StateView view = store.view()) {
-            assertKeysAsOf(1, view);
+            assertHistoryAsOf(1, view);
         }
     }
 
