@@ -97,6 +97,7 @@ public record NodeBuild(Path java, Path jar, Optional<Path> overlay, String imag
                 "-XX:C1MaxInlineLevel=2",
                 "-XX:C1MaxInlineSize=20",
                 "-XX:-AOTReplayTraining",
+                "-XX:-AOTAdapterCaching", // cached machine code can crash another processor (JDK-8388703)
                 "-XX:ArchiveRelocationMode=0",
                 "-XX:MetaspaceSize=128m",
                 // Not every system has them, which would be reported at every start.

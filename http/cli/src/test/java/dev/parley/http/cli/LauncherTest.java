@@ -257,6 +257,23 @@ final class LauncherTest {
     }
 
     @Test
+    void machineCodeIsNeitherCachedNorTakenFromACache() throws Exception {
+        String option = "-XX:-AOTAdapterCaching";
+        Path cache = backdate(jar()).resolveSibling("parley-25.aot");
+        Map<String, String> environment =
+                Map.of("PARLEY_JAVA_HOME", jdk("25.0.1").toString());
+
+        run(0, environment, "train");
+
+        // The node's training gets the command line of the commands' training after two hyphens.
+        String[] trainings = Files.readString(cache).split(" -- ", 2);
+        assertTrue(trainings[0].contains(option) && trainings[1].contains(option));
+        for (String command : List.of("node", "kv", "run")) {
+            assertTrue(run(0, environment, command).contains(option), command);
+        }
+    }
+
+    @Test
     void onJava21NodesAndCommandsHaveSeparateArchives() throws Exception {
         String archive =
                 "-XX:SharedArchiveFile=" + jar().getParent().toRealPath().resolve("parley-21");
@@ -306,7 +323,7 @@ final class LauncherTest {
             #!/bin/sh
             for word; do
               echo "$word"
-              case "$word" in -XX:AOTCacheOutput=*) echo learned >"${word#*=}" ;; esac
+              case "$word" in -XX:AOTCacheOutput=*) echo "$@" >"${word#*=}" ;; esac
             done | tr '\\r' '?'
             echo "LC_ALL=$LC_ALL"
             """);
