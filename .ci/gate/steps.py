@@ -73,7 +73,7 @@ def table(repetitions: bool) -> list[Step]:
              "nice -n 19 .ci/trials/kubelet/cluster install && nice -n 19 .ci/trials/kubelet/try --prepare", needs=("base-image",)),
         Step("lint", ALWAYS, "build", "lint", 60, "nice -n 19 .ci/lint/run", needs=("maven",)),
 
-        Step("released-jar", ON_DEMAND, "build", "maven", 15, ".ci/build-release 1ddae56f", needs=("maven",)),
+        Step("released-jar", ON_DEMAND, "build", "maven", 15, ".ci/build-release 157ce3aa", needs=("maven",)),
         # The step program then finds the images' program, and does not train the JVM again.
         Step("images", ON_DEMAND, "build", "maven", 15,
              f".mvn/build/checkout program && {IMAGES_LOCK} sh -c 'docker/build --jar http/target/parley.jar --load 3s && docker/extract'",
@@ -96,7 +96,7 @@ def table(repetitions: bool) -> list[Step]:
         Step("program", ON_DEMAND, "build", "maven", 15, "docker/program http/target/parley.jar 3s", needs=("jars",)),
 
         # These trials run beside the suite, which takes two thirds of a core.
-        Step("packages", IN_SHIFTS, "trials", "a", 30, "nice -n 5 .ci/trials/packages/try", needs=("images", "program")),
+        Step("packages", IN_SHIFTS, "trials", "a", 30, "nice -n 5 .ci/trials/packages/try", needs=("images", "program", "released-jar")),
         Step("company", IN_SHIFTS, "trials", "a", 15, f"{SHORT_LIVED} {PROGRAM} .ci/trials/company/try", needs=("program",)),
         Step("testcontainers", IN_SHIFTS, "trials", "a", 20, ".ci/trials/testcontainers/try", needs=("images", "jars")),
         Step("compose", IN_SHIFTS, "trials", "a", 25, f"{SHORT_LIVED} .ci/trials/compose/try", needs=("base-image",)),
@@ -117,7 +117,8 @@ def table(repetitions: bool) -> list[Step]:
         Step("patroni", WITH_ALL, "alone", "a", 25, f"{SHORT_LIVED} {PROGRAM} .ci/trials/clients/try login", needs=("program",)),
         Step("old-libraries", WITH_ALL, "alone", "a", 20, f"{LIBRARIES} --all --release d8884408", needs=("program",)),
         Step("old-programs", WITH_ALL, "alone", "a", 30,
-             f"{SHORT_LIVED} for old in d8884408 1ddae56f; do {PROGRAM} .ci/trials/libraries/try-released-programs $old || exit; done",
+             f"{SHORT_LIVED} for old in d8884408 1ddae56f 157ce3aa; do "
+             f"{PROGRAM} .ci/trials/libraries/try-released-programs $old || exit; done",
              needs=("program",)),
         Step("etcd-tests", WITH_ALL, "alone", "a", 90, f"{PROGRAM} .ci/trials/etcd-tests/try", needs=("program",)),
         Step("restarts", WITH_ALL, "alone", "a", 30, f"{SHORT_LIVED} {PROGRAM} .ci/trials/restarts/try", needs=("program",)),

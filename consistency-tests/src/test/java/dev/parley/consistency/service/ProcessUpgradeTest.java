@@ -66,13 +66,23 @@ class ProcessUpgradeTest {
     Path directory;
 
     @Test
+    void processesOfVersion13KeepWorkingWithTheirPermissions() throws IOException {
+        upgrade(builtJar("157ce3aa"), 19, true);
+    }
+
+    @Test
+    @Tag("exhaustive")
     void processesOfVersion12KeepWorkingWithTheirPermissions() throws IOException {
-        Process build = new ProcessBuilder("../.ci/build-release", "1ddae56f")
+        upgrade(builtJar("1ddae56f"), 16, true);
+    }
+
+    private Path builtJar(String release) throws IOException {
+        Process build = new ProcessBuilder("../.ci/build-release", release)
                 .redirectErrorStream(true)
                 .start();
         List<String> output = build.inputReader().lines().toList();
         assertEquals(0, build.onExit().join().exitValue(), output::toString);
-        upgrade(Files.copy(Path.of(output.getLast()), directory.resolve("overlay.jar")), 16, true);
+        return Files.copy(Path.of(output.getLast()), directory.resolve("overlay.jar"));
     }
 
     @Test

@@ -12,7 +12,8 @@ import java.util.Optional;
 /** Reads the recordings of releases with their corrections, and writes those of a new release. */
 final class Recordings {
     /** Oldest first. */
-    static final List<String> RELEASES = List.of("e7c9db6", "7c754ca1", "cdb01ceb", "d2b292a0", "d8884408", "1ddae56f");
+    static final List<String> RELEASES =
+            List.of("e7c9db6", "7c754ca1", "cdb01ceb", "d2b292a0", "d8884408", "1ddae56f", "157ce3aa");
 
     static final Path FOLDER = Path.of("src/test/resources/released");
     static final Corrections CORRECTIONS = Corrections.read(FOLDER.resolve("corrections.txt"));

@@ -80,7 +80,7 @@ final class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"cdb01ceb", "d2b292a0", "d8884408", "1ddae56f"})
+    @ValueSource(strings = {"cdb01ceb", "d2b292a0", "d8884408", "1ddae56f", "157ce3aa"})
     void aContinuousBackupIsRestoredWithItsLogEntries(String name) {
         ReleasedDataFixture release = ReleasedDataFixture.of(name);
         Path data = directory.resolve("data");
@@ -95,7 +95,7 @@ final class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"7c754ca1", "cdb01ceb", "d2b292a0", "d8884408", "1ddae56f"})
+    @ValueSource(strings = {"7c754ca1", "cdb01ceb", "d2b292a0", "d8884408", "1ddae56f", "157ce3aa"})
     void anEncryptedBackupIsRestored(String release) {
         Path folder = ReleasedDataFixture.of(release).folder();
         try (ReleasedDataNode restore = parley(

@@ -33,6 +33,7 @@ import java.util.stream.Stream;
  *   <li>Prometheus. The query {@code up} passes, one that begins with {@code flaky} passes only the first time, and all others fail.
  *   <li>The receivers of hooks: {@code /accept} responds with 200, and an unknown path with 404.
  *   <li>The service of a {@code callback} process: {@code /worker?lease=7} names that lease in every response.
+ *   <li>A job that hangs: {@code /silent} never responds.
  * </ul>
  */
 final class ReleasedServices implements AutoCloseable {
@@ -56,6 +57,7 @@ final class ReleasedServices implements AutoCloseable {
         serve("/api/v1/query", parameters -> evaluate(parameters.get("query")));
         serve("/accept", parameters -> "{}");
         serve("/worker", parameters -> "{\"lease\":\"" + parameters.get("lease") + "\"}");
+        server.createContext("/silent", exchange -> {});
         server.start();
     }
 
