@@ -9,6 +9,7 @@ import dev.parley.store.data.RevisionRecord;
 import dev.parley.store.data.RevisionRecord.Change;
 import dev.parley.store.data.Version;
 import dev.parley.store.data.Version.Live;
+import dev.parley.store.turns.Turns;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -107,7 +108,8 @@ public record ClientMap(MapView source, ConfigClient client, Reader reader, Set<
 
     @Override
     public Optional<RevisionRecord> revision(long revision) {
-        return source.revision(revision).map(this::seen);
+        // A large record was decoded within a turn, and must not stay in memory during a wait for the next one.
+        return source.revision(revision).map(record -> Turns.exempt(() -> seen(record)));
     }
 
     @Override

@@ -23,9 +23,6 @@ import java.util.function.Predicate;
 
 /** Reads the map from its layers, newest first, and nothing above a revision. The layers are held by the caller. */
 final class LayeredMap implements MapView {
-    /** Roughly the size of one change in a revision's record. */
-    private static final int CHANGE_BYTES = 64;
-
     private final List<Layer> layers;
     private final long revisionMax;
     private final EmptyRanges empty;
@@ -146,7 +143,6 @@ final class LayeredMap implements MapView {
         for (Layer layer : layers) {
             Optional<RevisionRecord> found = layer.record(revision);
             if (found.isPresent()) {
-                Turns.step(CHANGE_BYTES * found.get().changes().size());
                 return found;
             }
         }

@@ -3,6 +3,7 @@ package dev.parley.store.table;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.RevisionRecord;
 import dev.parley.store.table.file.EncodedKeys;
+import dev.parley.store.table.file.Layer;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -77,6 +78,8 @@ final class RecordRun {
         int position = positions[index];
         byte[] chunk = arena.chunk(position);
         int from = Arena.offset(position) + Integer.BYTES;
-        return Arrays.copyOfRange(chunk, from, from + (int) INT.get(chunk, from - Integer.BYTES));
+        int length = (int) INT.get(chunk, from - Integer.BYTES);
+        Layer.beforeDecodingRecord(length);
+        return Arrays.copyOfRange(chunk, from, from + length);
     }
 }

@@ -5,6 +5,7 @@ import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.Version;
+import dev.parley.store.turns.Turns;
 import dev.parley.store.view.ClusterState;
 import java.util.Optional;
 
@@ -21,15 +22,15 @@ public record Watch(Keyspace keyspace, KeyRange range, Filter filter) {
         DELETES
     }
 
-    /** Whether the change of the key at this revision is to be seen. */
+    /** Whether the change of the key at this revision is to be seen. Never waits for a turn, because the caller holds a revision. */
     boolean wants(MapView view, Key key, long revision) {
         if (!range.contains(key)) {
             return false;
         }
         return switch (filter) {
             case ALL -> true;
-            case PUTS -> versionOf(view, keyspace, key, revision) instanceof Version.Live;
-            case DELETES -> versionOf(view, keyspace, key, revision) instanceof Version.Tombstone;
+            case PUTS -> Turns.exempt(() -> versionOf(view, keyspace, key, revision)) instanceof Version.Live;
+            case DELETES -> Turns.exempt(() -> versionOf(view, keyspace, key, revision)) instanceof Version.Tombstone;
         };
     }
 

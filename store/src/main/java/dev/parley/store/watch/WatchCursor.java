@@ -21,6 +21,12 @@ public final class WatchCursor {
     /** Reading fewer revisions than this costs less than asking the view for a shortcut. */
     private static final int SHORTCUT_REVISIONS_MIN = 32;
 
+    /** The heap that a key takes besides its bytes. */
+    private static final int KEY_OVERHEAD_BYTES = 56;
+
+    /** The heap that the keys of a step may take. Any single key fits. */
+    private static final int KEPT_KEYS_BYTES_MAX = Key.SIZE_BYTES_MAX + KEY_OVERHEAD_BYTES;
+
     private final Watch watch;
     private long next;
     private boolean hasStarted;
@@ -33,10 +39,26 @@ public final class WatchCursor {
 
     /** What a step came upon. */
     public sealed interface Step {
-        /** A revision with all its keys that the watch wants, at least one. The cursor is behind it. */
-        record Changed(long revision, List<Key> keys) implements Step {
-            public Changed {
-                keys = List.copyOf(keys);
+        /**
+         * A revision that has changed at least one key that the watch wants. The cursor is behind it. A watcher keeps this step while it
+         * waits, so the step is small however large the revision is. Equal steps have equal keys in the same view.
+         *
+         * @param fewKeys the keys, unless there are too many to keep
+         * @param selector otherwise, the watch that selects them from the revision
+         */
+        record Changed(long revision, List<Key> fewKeys, Optional<Watch> selector) implements Step {
+            public Changed(long revision, List<Key> keys) {
+                this(revision, List.copyOf(keys), Optional.empty());
+            }
+
+            /** May wait for a turn first. The caller must drop the keys, or charge them to a budget, before it waits for anything. */
+            public List<Key> keys(MapView view) {
+                if (selector.isEmpty()) {
+                    return fewKeys;
+                }
+                List<Key> keys = new ArrayList<>();
+                select(selector.get(), view, view.revision(revision).orElseThrow(), Long.MAX_VALUE, keys);
+                return keys;
             }
         }
 
@@ -106,10 +128,11 @@ public final class WatchCursor {
                 }
                 return new Step.Gone(gap.map(RevisionGap::next).orElse(next + 1));
             }
-            List<Key> keys = wanted(view, record.get());
-            next++;
+            List<Key> keys = new ArrayList<>(1);
+            boolean areFew = select(watch, view, record.get(), KEPT_KEYS_BYTES_MAX, keys);
+            long revision = next++;
             if (!keys.isEmpty()) {
-                return new Step.Changed(record.get().revision(), keys);
+                return areFew ? new Step.Changed(revision, keys) : new Step.Changed(revision, List.of(), Optional.of(watch));
             }
             if (newest - next >= SHORTCUT_REVISIONS_MIN) {
                 // A shortcut starts at a revision that exists, so it may cross the gap of a restore.
@@ -119,13 +142,18 @@ public final class WatchCursor {
         return next > newest ? new Step.AtEnd() : new Step.Passed();
     }
 
-    private List<Key> wanted(MapView view, RevisionRecord record) {
-        List<Key> keys = new ArrayList<>(1);
+    /** Collects the wanted keys without waiting for a turn. Stops and returns false once they take more than {@code bytesMax}. */
+    private static boolean select(Watch watch, MapView view, RevisionRecord record, long bytesMax, List<Key> into) {
+        long bytes = 0;
         for (RevisionRecord.Change change : record.changes()) {
             if (change.keyspace() == watch.keyspace() && watch.wants(view, change.key(), record.revision())) {
-                keys.add(change.key());
+                into.add(change.key());
+                bytes += KEY_OVERHEAD_BYTES + change.key().bytes().size();
+                if (bytes > bytesMax) {
+                    return false;
+                }
             }
         }
-        return keys;
+        return true;
     }
 }

@@ -112,9 +112,9 @@ final class RolloutModelTest {
             ClientMap view = view(map);
             while (true) {
                 switch (cursor.step(view, upTo)) {
-                    case WatchCursor.Step.Changed(long revision, List<Key> keys) ->
-                        keys.forEach(key -> events.add(revision + " " + key + " "
-                                + valueOf(Watch.versionOf(view, Keyspace.CONFIG, key, revision))));
+                    case WatchCursor.Step.Changed changed ->
+                        changed.keys(view).forEach(key -> events.add(changed.revision() + " " + key + " "
+                                + valueOf(Watch.versionOf(view, Keyspace.CONFIG, key, changed.revision()))));
                     case WatchCursor.Step.Passed passed -> {}
                     case WatchCursor.Step.AtEnd end -> {
                         return;

@@ -31,12 +31,18 @@ final class OutgoingEvents {
     Optional<List<Event>> add(StateView view, Step.Changed changed, boolean withPrevious) {
         Turns.step(0); // any wait for a turn comes before the events are in memory
         SharedEvents.Measured measured = shared.measure(view, changed, withPrevious, memory.heap());
-        Turns.step((int) measured.bytes);
-        if (uncountedBytes + measured.bytes <= HeapShare.UNCOUNTED_BYTES) {
-            uncountedBytes += measured.bytes;
+        int bytes = (int) measured.bytes;
+        Optional<List<Event>> events = charge(measured);
+        Turns.step(bytes);
+        return events;
+    }
+
+    private Optional<List<Event>> charge(SharedEvents.Measured measured) {
+        if (uncountedBytes + measured.heapBytes() <= HeapShare.UNCOUNTED_BYTES) {
+            uncountedBytes += measured.heapBytes();
             return Optional.of(measured.events.get());
         }
-        var use = measured.use(bytesToSend.applyAsLong(measured.bytes), memory);
+        var use = measured.use(bytesToSend, memory);
         use.ifPresent(taken -> releases.add(taken.release()));
         return use.map(SharedMessages.Use::message);
     }

@@ -8,6 +8,7 @@ import dev.parley.http.etcd.message.KeyValue;
 import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.SharedMessages;
 import dev.parley.http.message.StreamMemory;
+import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.MemoryBudget;
@@ -19,6 +20,7 @@ import dev.parley.store.watch.WatchCursor.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 
 /** Makes the events of watches. Watches that want the same keys of a revision share events, which are read and made once. Any thread. */
@@ -31,9 +33,14 @@ final class SharedEvents {
 
     private static final int EVENT_BYTES = 260;
 
+    /** What an event adds to each stream's own message: the names of its fields in JSON, and its place in a list. */
+    private static final int FIELD_NAMES_BYTES = 128;
+
+    private static final int REFERENCE_BYTES = 8;
+
     private final Cache<Wanted, List<Event>> recent = CacheBuilder.newBuilder()
             .maximumWeight(BYTES_MAX)
-            .weigher((Wanted wanted, List<Event> events) -> ENTRY_BYTES
+            .weigher((Wanted wanted, List<Event> events) -> ENTRY_BYTES + wanted.rangeBytes()
                     + events.stream()
                             .mapToInt(event ->
                                     EVENT_BYTES + event.getKv().getKey().size() + event.getSerializedSize())
@@ -51,26 +58,45 @@ final class SharedEvents {
 
     private final SharedMessages<List<Event>> large = new SharedMessages<>();
 
-    private record Wanted(Step.Changed changed, boolean previous) {}
+    /** Events that are too large for {@link #recent}. Weak values let fast clients share them without keeping anything alive. */
+    private final Cache<Wanted, List<Event>> lastLarge = CacheBuilder.newBuilder().weakValues().maximumSize(16).build();
+
+    private record Wanted(Step.Changed changed, boolean previous) {
+        int rangeBytes() {
+            return changed.selector()
+                    .map(Watch::range)
+                    .map(range -> range.start().size() + range.end().map(Bytes::size).orElse(0))
+                    .orElse(0);
+        }
+    }
 
     /** The events of a revision, for which no memory has been taken yet. Valid while their view is open. */
     final class Measured {
         private final Wanted wanted;
+        private final int count;
         final long bytes;
         final Supplier<List<Event>> events;
 
-        private Measured(Wanted wanted, long bytes, Supplier<List<Event>> events) {
+        private Measured(Wanted wanted, int count, long bytes, Supplier<List<Event>> events) {
             this.wanted = wanted;
+            this.count = count;
             this.bytes = bytes;
             this.events = events;
         }
 
-        /** As {@link SharedMessages#use}. */
-        Optional<SharedMessages.Use<List<Event>>> use(long ownBytes, StreamMemory memory) {
-            if (bytes > SMALL_BYTES) {
-                return large.use(wanted, bytes, ownBytes, events, memory);
+        long heapBytes() {
+            return bytes + (long) count * EVENT_BYTES;
+        }
+
+        /** As {@link SharedMessages#use}. @param bytesToSend as {@link EtcdExchange#bytesToSend} */
+        Optional<SharedMessages.Use<List<Event>>> use(LongUnaryOperator bytesToSend, StreamMemory memory) {
+            long ownBytes = bytesToSend.applyAsLong(bytes + (long) count * FIELD_NAMES_BYTES) + (long) count * REFERENCE_BYTES;
+            if (heapBytes() > SMALL_BYTES) {
+                var use = large.use(wanted, heapBytes(), ownBytes, events, memory);
+                use.ifPresent(taken -> lastLarge.put(wanted, taken.message()));
+                return use;
             }
-            long total = bytes + ownBytes;
+            long total = heapBytes() + ownBytes;
             return memory.take(total)
                     ? Optional.of(new SharedMessages.Use<>(
                             events.get(), () -> memory.heap().release(total)))
@@ -82,40 +108,75 @@ final class SharedEvents {
      * A large deletion has far larger events than a client can write. Previous values that this node could never send are left out, as etcd
      * leaves out those that were compacted.
      *
+     * <p>Nothing is charged yet, so this waits for a turn only while it holds neither keys nor events.
+     *
      * @param withPrevious whether they say what the keys were before
      */
     Measured measure(StateView view, Step.Changed changed, boolean withPrevious, HeapShare.Part heap) {
         Wanted wanted = new Wanted(changed, withPrevious);
-        Optional<List<Event>> known =
-                Optional.ofNullable(recent.getIfPresent(wanted)).or(() -> large.find(wanted));
-        long bytes = 0;
-        if (known.isPresent()) {
-            for (Event event : known.get()) {
-                bytes += event.getSerializedSize();
-            }
-            return new Measured(wanted, bytes, known::get);
-        }
-        List<Event> events = new ArrayList<>();
-        for (Key key : changed.keys()) {
-            Supplier<Event> read = () -> event(view, key, changed.revision(), withPrevious);
-            // Streams must not wait for their turns with events that nobody has counted.
-            Event event = bytes <= UNRESERVED_BYTES_MAX ? Turns.exempt(read) : read.get();
-            bytes += event.getSerializedSize();
-            events.add(event);
-            if (bytes > UNRESERVED_BYTES_MAX) {
-                events.clear();
-            }
-            if (withPrevious && bytes > BYTES_MAX && !heap.fits(BYTES_PER_BYTE * bytes)) {
+        var tally = new Tally(wanted);
+        while (true) {
+            Optional<Measured> measured = known(wanted).or(() -> tally.readOn(view));
+            if (withPrevious && tally.bytes > BYTES_MAX && !heap.fits(BYTES_PER_BYTE * (tally.bytes + (long) tally.count * EVENT_BYTES))) {
                 return measure(view, changed, false, heap);
             }
+            if (measured.isPresent()) {
+                return measured.get();
+            }
+            Turns.take();
         }
-        if (bytes > UNRESERVED_BYTES_MAX) {
-            return new Measured(wanted, bytes, () -> changed.keys().stream()
-                    .map(key -> event(view, key, changed.revision(), withPrevious))
-                    .toList());
+    }
+
+    private Optional<Measured> known(Wanted wanted) {
+        return Optional.ofNullable(recent.getIfPresent(wanted))
+                .or(() -> large.find(wanted))
+                .or(() -> Optional.ofNullable(lastLarge.getIfPresent(wanted)))
+                .map(events -> {
+                    long bytes = 0;
+                    for (Event event : events) {
+                        bytes += event.getSerializedSize();
+                    }
+                    return new Measured(wanted, events.size(), bytes, () -> events);
+                });
+    }
+
+    /** Adds up the sizes of a revision's events. */
+    private final class Tally {
+        private final Wanted wanted;
+        int count;
+        long bytes;
+
+        Tally(Wanted wanted) {
+            this.wanted = wanted;
         }
-        recent.put(wanted, events);
-        return new Measured(wanted, bytes, () -> events);
+
+        /** Reads about {@link #UNRESERVED_BYTES_MAX} of further events. Returns empty if more are left. */
+        Optional<Measured> readOn(StateView view) {
+            List<Key> keys = wanted.changed().keys(view);
+            List<Event> events = new ArrayList<>();
+            long end = bytes + UNRESERVED_BYTES_MAX;
+            while (count < keys.size() && bytes <= end) {
+                Key key = keys.get(count++);
+                events.add(Turns.exempt(() -> read(view, key)));
+                bytes += events.getLast().getSerializedSize();
+            }
+            if (count < keys.size()) {
+                return Optional.empty();
+            }
+            if (bytes > UNRESERVED_BYTES_MAX) {
+                return Optional.of(new Measured(wanted, count, bytes, () -> readAll(view)));
+            }
+            recent.put(wanted, events);
+            return Optional.of(new Measured(wanted, count, bytes, () -> events));
+        }
+
+        private List<Event> readAll(StateView view) {
+            return wanted.changed().keys(view).stream().map(key -> read(view, key)).toList();
+        }
+
+        private Event read(StateView view, Key key) {
+            return event(view, key, wanted.changed().revision(), wanted.previous());
+        }
     }
 
     private static Event event(StateView view, Key key, long revision, boolean withPrevious) {

@@ -41,6 +41,7 @@ public final class Answer {
     private Optional<Stream> stream = Optional.empty();
     private boolean lasting;
     private boolean ofMessages;
+    private boolean unbuffered;
     private Optional<WebSocketHandler> socket = Optional.empty();
     private boolean revisionKnown;
     private long tag;
@@ -144,6 +145,12 @@ public final class Answer {
         return header("X-Accel-Buffering", "no").stream(contentType, content);
     }
 
+    /** A stream that gathers its own output, so that thousands of them can wait without a buffer each. */
+    public Answer unbuffered(String contentType, Stream content) {
+        unbuffered = true;
+        return stream(contentType, content);
+    }
+
     /** Turns the connection into a WebSocket. @throws Problem when the request is no well-formed handshake */
     public static Answer socket(Request request, WebSocketHandler handler) {
         WebSocketHandshake.require(request);
@@ -184,6 +191,11 @@ public final class Answer {
     /** Whether the stream waits most of the time, see {@link #events}. */
     public boolean isLasting() {
         return lasting;
+    }
+
+    /** See {@link #unbuffered(String, Stream)}. */
+    public boolean isUnbuffered() {
+        return unbuffered;
     }
 
     /** See {@link #messages}. */

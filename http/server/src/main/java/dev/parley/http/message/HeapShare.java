@@ -44,6 +44,9 @@ public final class HeapShare {
     /** The threads that wait in {@link StreamMemory#await}, in order of arrival. */
     final Queue<Thread> waitingStreams = new ConcurrentLinkedQueue<>();
 
+    /** How many of those waits have succeeded. */
+    final AtomicLong servedStreams = new AtomicLong();
+
     /** @param bytesMax that all parts may hold together */
     public HeapShare(long bytesMax) {
         this(bytesMax, MemoryBudget.CONNECTIONS.bytes());

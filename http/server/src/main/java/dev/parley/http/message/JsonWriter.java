@@ -186,8 +186,13 @@ public final class JsonWriter {
     /** Empties the buffer, and replaces one that has grown beyond {@code capacityMax} bytes. */
     public void clear(int capacityMax) {
         clear();
+        shrink(capacityMax);
+    }
+
+    /** Frees the unused part of a buffer that has grown beyond {@code capacityMax} bytes. */
+    public void shrink(int capacityMax) {
         if (buffer.length > capacityMax) {
-            buffer = new byte[capacityMax];
+            buffer = Arrays.copyOf(buffer, Math.max(size, capacityMax));
         }
     }
 

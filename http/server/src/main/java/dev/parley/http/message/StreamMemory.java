@@ -64,12 +64,13 @@ public final class StreamMemory {
     /**
      * Waits for the bytes that {@link #take} last failed to get, and reserves them for its next call.
      *
-     * @return false if the stream has ended, or has waited for {@link #WAIT_MAX}
+     * @return false if the stream has ended, or if no waiting stream has been served for {@link #WAIT_MAX}
      * @throws Problem if the bytes exceed the whole share
      */
     public boolean await() {
         long bytes = lacking;
         long began = nanos.getAsLong();
+        long served = heap.share().servedStreams.get();
         Thread self = Thread.currentThread();
         Queue<Thread> queue = heap.share().waitingStreams;
         queue.add(self);
@@ -81,9 +82,14 @@ public final class StreamMemory {
                 boolean isFirst = self.equals(queue.peek());
                 if (isFirst && heap.hasRoom(withHeadroom(bytes)) && heap.take(bytes)) {
                     reserved.addAndGet(bytes);
+                    heap.share().servedStreams.incrementAndGet();
                     return true;
                 }
                 LockSupport.parkNanos(this, isFirst ? FIRST_POLLS_NANOS : OTHERS_POLL_NANOS);
+                if (served != heap.share().servedStreams.get()) { // the queue moves, so this stream's time will come
+                    served = heap.share().servedStreams.get();
+                    began = nanos.getAsLong();
+                }
             }
             return false;
         } finally {

@@ -175,7 +175,7 @@ final class AnswerWriter {
         } else if (answer.isLasting()) {
             new Following(request, response, stream, out, end, Turns.continuation()).resume();
         } else {
-            OutputStream buffered = new BufferedOutputStream(out, STREAM_BUFFER_BYTES);
+            OutputStream buffered = answer.isUnbuffered() ? out : new BufferedOutputStream(out, STREAM_BUFFER_BYTES);
             write(request, stream, answer.isOfMessages() ? MessageChunks.begin(response, buffered) : buffered);
             response.write(true, null, end);
         }

@@ -3,6 +3,7 @@ package dev.parley.store.table.file;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.RevisionRecord;
 import dev.parley.store.data.Version;
+import dev.parley.store.turns.Turns;
 import java.util.Iterator;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,14 @@ public interface Layer {
     Optional<Version> version(Probe probe);
 
     Optional<RevisionRecord> record(long revision);
+
+    /** Waits for any turn before a record is decoded, because thousands of watchers may ask for the same large record at once. */
+    static void beforeDecodingRecord(int encodedBytes) {
+        if (encodedBytes > 16 << 10) {
+            Turns.take();
+        }
+        Turns.step(encodedBytes);
+    }
 
     /** What this layer says of a cell; empty when it says nothing. */
     Optional<CellState> cell(Probe probe);

@@ -147,8 +147,11 @@ public final class Table implements Layer {
         if (revision < info.revisionMin() || revision > info.revisionMax()) {
             return Optional.empty();
         }
-        return read(() -> Optional.ofNullable(entries.get(EncodedKeys.revision(revision)))
-                .map(stored -> RevisionRecord.decode(revision, Bytes.wrap(values.content((StoredValue) stored)))));
+        Optional<StoredValue> found = read(() -> Optional.ofNullable((StoredValue) entries.get(EncodedKeys.revision(revision))));
+        return found.map(stored -> {
+            Layer.beforeDecodingRecord(stored.kind() == StoredValue.SPILLED ? stored.spilledLength() : stored.length());
+            return read(() -> RevisionRecord.decode(revision, Bytes.wrap(values.content(stored))));
+        });
     }
 
     @Override

@@ -17,6 +17,7 @@ import dev.parley.store.data.Key;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** {@code /v1/ledgers/<context>/watch}: the entries of a ledger as they come, in their order, each once. */
 record LedgerWatch(WatchService desk) {
@@ -24,6 +25,10 @@ record LedgerWatch(WatchService desk) {
             List.of("key", "from", "base64", "wait", "consistency", "min_revision", "timeout");
 
     Answer get(ApiRequest request, String rest) {
+        return prepare(request, rest).get();
+    }
+
+    private Supplier<Answer> prepare(ApiRequest request, String rest) {
         String ledger = ResourceNames.ofPath(rest);
         Params params = request.params(PARAMETERS);
         Optional<Key> key = LedgerResource.key(params);
@@ -32,7 +37,7 @@ record LedgerWatch(WatchService desk) {
         ReadLevel level = ReadLevel.of(params);
         try (OpenRead read = level.beginning(from.isPresent()).open(request.replica())) {
             WatchFeed feed = new LedgerFeed(ledger, key, params.flag("base64"), from, read);
-            return desk.answer(request, params, read, WatchedRange.ofLedger(ledger, key), feed, wait, Optional.empty());
+            return desk.prepare(request, params, read, WatchedRange.ofLedger(ledger, key), feed, wait, Optional.empty());
         }
     }
 

@@ -9,15 +9,19 @@ import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.MapView;
 import dev.parley.store.storage.StateView;
+import dev.parley.store.turns.Turns;
 import dev.parley.store.watch.WatchCursor;
 import dev.parley.store.watch.WatchCursor.Step;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
 /** The changes of keys, one revision a message. */
 final class KeyFeed implements WatchFeed {
+    private record SegmentId(WatchEvents events, Step.Changed changed, int first) {}
+
     private final WatchCursor cursor;
     private final WatchEvents events;
     private final boolean alike;
@@ -66,17 +70,25 @@ final class KeyFeed implements WatchFeed {
     @Override
     public Step step(StateView view) {
         Step step = cursor.step(view, view.position().revision());
-        if (filter.isPresent() && step instanceof Step.Changed(long revision, List<Key> keys)) {
-            List<Key> readable = keys.stream().filter(filter.get()::includes).toList();
-            step = readable.isEmpty() ? new Step.Passed() : new Step.Changed(revision, readable);
+        if (filter.isPresent() && step instanceof Step.Changed unfiltered) {
+            List<Key> keys = unfiltered.keys(view);
+            step = Turns.exempt(() -> keys.stream().anyMatch(this::isReadable)) ? step : new Step.Passed();
         }
         found = step instanceof Step.Changed changed ? Optional.of(changed) : Optional.empty();
         return step;
     }
 
+    private boolean isReadable(Key key) {
+        return filter.isEmpty() || filter.get().includes(key);
+    }
+
+    private boolean dependsOnCaller() {
+        return !alike || filter.isPresent();
+    }
+
     @Override
     public Optional<String> form() {
-        if (!alike || filter.isPresent()) {
+        if (dependsOnCaller()) {
             return Optional.empty();
         }
         KeyRange range = range();
@@ -94,9 +106,25 @@ final class KeyFeed implements WatchFeed {
     }
 
     @Override
-    public void write(JsonWriter json, StateView view, EventOutput output) throws IOException {
-        MapView visible = redactor.isPresent() ? redactor.get().redact(view, view) : view;
-        events.write(json, visible, found.orElseThrow(), alike ? events : this, output);
-        found = Optional.empty(); // a watcher that waits keeps nothing
+    public void write(JsonWriter json, OutputStream out, EventOutput output) throws IOException {
+        Step.Changed changed = found.orElseThrow();
+        found = Optional.empty();
+        json.name("revision").number(changed.revision()).name("events").array();
+        int next = output.write(json, out, segment(changed, 0));
+        while (next != EventSegment.END) {
+            output.closeView();
+            Turns.take();
+            next = output.write(json, out, segment(changed, next));
+        }
+        json.endArray();
+    }
+
+    private EventOutput.Source segment(Step.Changed changed, int first) {
+        Optional<Object> id = dependsOnCaller() ? Optional.empty() : Optional.of(new SegmentId(events, changed, first));
+        return new EventOutput.Source(id, changed.revision(), view -> {
+            MapView visible = redactor.isPresent() ? redactor.get().redact(view, view) : view;
+            List<Key> keys = changed.keys(view);
+            return Turns.exempt(() -> events.render(visible, changed.revision(), keys, first, this::isReadable));
+        });
     }
 }

@@ -7,10 +7,12 @@ import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.storage.StateView;
+import dev.parley.store.turns.Turns;
 import dev.parley.store.view.Ledgers;
 import dev.parley.store.view.Ledgers.Kept;
 import dev.parley.store.watch.WatchCursor.Step;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,7 +25,7 @@ public final class LedgerFeed implements WatchFeed {
     private final boolean base64;
     private long next;
     private long readRevision;
-    private Optional<Kept> found = Optional.empty();
+    private long foundRevision;
 
     /**
      * @param from the first sequence wanted, which may be to come; absent: what is appended from now on
@@ -65,15 +67,16 @@ public final class LedgerFeed implements WatchFeed {
     @Override
     public Step step(StateView view) {
         long revision = view.position().revision();
-        found = first(view, revision);
+        Optional<Kept> found = first(view, revision);
         if (found.isEmpty()) {
             next = Math.max(next, Ledgers.count(view, ledger, revision) + 1);
             skip(revision);
             return new Step.AtEnd();
         }
         next = found.get().entry().sequence() + 1;
-        skip(found.get().revision());
-        return new Step.Changed(found.get().revision(), List.of(Ledgers.key(ledger, next - 1)));
+        foundRevision = found.get().revision(); // a watcher that waits must not keep the entry
+        skip(foundRevision);
+        return new Step.Changed(foundRevision, List.of(Ledgers.key(ledger, next - 1)));
     }
 
     private Optional<Kept> first(StateView view, long revision) {
@@ -100,30 +103,19 @@ public final class LedgerFeed implements WatchFeed {
     }
 
     @Override
-    public void write(JsonWriter json, StateView view, EventOutput output) throws IOException {
-        long sequence = next - 1;
-        json.name("revision")
-                .number(found.orElseThrow().revision())
-                .name("events")
-                .array();
-        Optional<byte[]> small = found.map(this::render).filter(event -> event.length <= EventOutput.PIECE_BYTES);
-        found = Optional.empty(); // a watcher that waits keeps nothing
-        if (small.isPresent()) {
-            json.rendered(small.get());
-        } else {
-            long newest = view.position().revision();
-            output.writeLarge(
-                    json,
-                    new EventId(ledger, sequence, base64),
-                    () -> render(Ledgers.entry(view, ledger, sequence, newest).orElseThrow()));
-        }
+    public void write(JsonWriter json, OutputStream out, EventOutput output) throws IOException {
+        json.name("revision").number(foundRevision).name("events").array();
+        var id = new EventId(ledger, next - 1, base64);
+        // Compaction removes no entry of a ledger.
+        output.write(json, out, new EventOutput.Source(Optional.of(id), Long.MAX_VALUE, this::render));
         json.endArray();
     }
 
-    private byte[] render(Kept kept) {
+    private EventSegment render(StateView view) {
+        Kept kept = Turns.exempt(() -> Ledgers.entry(view, ledger, next - 1, view.position().revision())).orElseThrow();
         JsonWriter json = new JsonWriter(512).object().name("type").text("append");
         LedgerJson.fields(json, kept, base64);
-        return json.end().toBytes();
+        return new EventSegment(json.end().toBytes(), EventSegment.END);
     }
 
     @Override

@@ -4,24 +4,26 @@ import dev.parley.http.api.answer.Compaction;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.StreamMemory;
-import dev.parley.store.storage.StateView;
 import dev.parley.store.turns.Turns;
 import dev.parley.store.watch.WatchCursor.Step;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 
 /** One watch of a WebSocket, on a thread of its own. Ends when it is told to, or when compaction overtakes it. */
 final class SocketWatch {
+    /** A frame is copied into a string, which can take two bytes a character, and from there into a buffer. */
+    private static final int FRAME_COPIES = 3;
+
     private final WatchSocket.Parts parts;
     private final WatchId id;
     private final Watcher watcher;
     private final AtomicBoolean over;
-    private final Consumer<WatchSocket.Message> sender;
+    private final WatchSocket socket;
     private final BiConsumer<WatchId, Optional<Problem>> gone;
     private final CompletableFuture<Void> created = new CompletableFuture<>();
     private long sentNanos;
@@ -29,7 +31,6 @@ final class SocketWatch {
 
     /**
      * @param watcher closed by this; ends when {@code over} is set
-     * @param sender returns when the connection has taken the message
      * @param gone called once, at the end
      */
     SocketWatch(
@@ -37,13 +38,13 @@ final class SocketWatch {
             WatchId id,
             Watcher watcher,
             AtomicBoolean over,
-            Consumer<WatchSocket.Message> sender,
+            WatchSocket socket,
             BiConsumer<WatchId, Optional<Problem>> gone) {
         this.parts = parts;
         this.id = id;
         this.watcher = watcher;
         this.over = over;
-        this.sender = sender;
+        this.socket = socket;
         this.gone = gone;
     }
 
@@ -63,7 +64,7 @@ final class SocketWatch {
         try (watcher) {
             parts.inTurns().execute(this::confirmAndCatchUp);
             while (!watcher.isStopping() && problem.isEmpty()) {
-                parts.inTurns().execute(() -> problem = sendWhatIsThere());
+                parts.inTurns().execute(this::sendWhatIsThere);
                 Duration silence = Duration.ofNanos(parts.ambient().nanos().getAsLong() - sentNanos);
                 Duration left = parts.silenceMax().minus(silence);
                 if (problem.isPresent()) {
@@ -86,7 +87,7 @@ final class SocketWatch {
         Turns.take();
         note("created");
         created.complete(null);
-        problem = sendWhatIsThere();
+        sendWhatIsThere();
     }
 
     private void note(String what) {
@@ -95,7 +96,7 @@ final class SocketWatch {
         watcher.feed().writePlace(json);
         parts.replica().log().ifPresent(log -> json.name("log").text(log.toString()));
         json.end();
-        send(json::writeTo);
+        send(json::writeTo, () -> {});
     }
 
     private JsonWriter begin() {
@@ -104,46 +105,50 @@ final class SocketWatch {
         return json;
     }
 
-    private void send(WatchSocket.Message message) {
-        sender.accept(message);
+    private void send(WatchSocket.Message message, Runnable beforeWaiting) {
+        socket.send(message, beforeWaiting);
         sentNanos = parts.ambient().nanos().getAsLong();
     }
 
-    /** @return why the watch is at its end */
-    private Optional<Problem> sendWhatIsThere() {
-        while (!watcher.isStopping()) {
-            Optional<StateView> newest = parts.replica().view();
-            if (newest.isEmpty()) {
-                return Optional.empty();
-            }
-            try (StateView view = newest.get()) {
-                switch (watcher.feed().step(view)) {
+    private void sendWhatIsThere() {
+        while (!watcher.isStopping() && problem.isEmpty()) {
+            try (EventOutput output = output()) {
+                switch (output.view().map(watcher.feed()::step).orElseGet(Step.AtEnd::new)) {
                     case Step.AtEnd end -> {
                         watcher.delivered();
-                        return Optional.empty();
+                        return;
                     }
-                    case Step.Gone(long compacted) -> {
-                        return Optional.of(Compaction.problem("from", compacted));
+                    case Step.Gone(long compacted) -> problem = Optional.of(Compaction.problem("from", compacted));
+                    case Step.Passed passed -> {
+                        output.closeView();
+                        bookmarkWhenDue();
                     }
-                    case Step.Passed passed -> bookmarkWhenDue();
-                    case Step.Changed changed ->
-                        send(out -> {
-                            JsonWriter json = begin();
-                            watcher.feed().write(json, view, output(out));
-                            json.end().writeTo(out);
-                        });
+                    case Step.Changed changed -> send(out -> writeEvents(out, output), output::closeView);
                 }
             }
             watcher.delivered();
         }
-        return Optional.empty();
+    }
+
+    private void writeEvents(OutputStream out, EventOutput output) throws IOException {
+        JsonWriter json = begin();
+        try {
+            watcher.feed().write(json, out, output);
+            output.closeView();
+            json.end().writeTo(out);
+        } catch (EventOutput.Overtaken overtaken) {
+            if (!json.isWhole()) {
+                throw overtaken; // a part of the message has been sent
+            }
+            problem = Optional.of(Compaction.problem("from", overtaken.compactionRevision));
+        }
     }
 
     /** A cancelled watch still finishes its message, because half a message would end the whole connection. */
-    private EventOutput output(OutputStream out) {
+    private EventOutput output() {
         WatcherRegistry watches = parts.desk().watches();
-        return watches.output(
-                out, new StreamMemory(parts.heap(), parts.ambient().nanos(), watches::isStopping));
+        var memory = new StreamMemory(parts.heap(), parts.ambient().nanos(), watches::isStopping);
+        return new EventOutput(parts.replica(), memory, watches.segments(), FRAME_COPIES);
     }
 
     private void bookmarkWhenDue() {

@@ -7,11 +7,10 @@ import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.Version;
-import dev.parley.store.turns.Turns;
 import dev.parley.store.watch.Watch;
-import dev.parley.store.watch.WatchCursor.Step;
-import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * How the events of a revision are written.
@@ -20,10 +19,8 @@ import java.util.Optional;
  * @param withPrevious with what the key was before
  */
 record WatchEvents(Keyspace keyspace, boolean withValue, boolean withPrevious, boolean base64) {
-    /** An event with more bytes in its values is shared between watchers. */
-    private static final int SMALL_VALUES_BYTES = 16 << 10;
-
-    private record EventId(Object audience, Key key, long revision) {}
+    /** A segment ends with the event that reaches this size. Each segment decodes its revision again, so it should not be small. */
+    private static final int SEGMENT_BYTES = 1 << 20;
 
     private record KeyEvent(Key key, Version version, Optional<Version.Live> previous) {
         int valueBytes() {
@@ -32,50 +29,27 @@ record WatchEvents(Keyspace keyspace, boolean withValue, boolean withPrevious, b
         }
     }
 
-    /**
-     * {@code "revision":R,"events":[…]}, into an object that has begun.
-     *
-     * @param audience equal for watchers that get the same JSON for the same change
-     */
-    void write(JsonWriter json, MapView view, Step.Changed changed, Object audience, EventOutput output)
-            throws IOException {
-        long revision = changed.revision();
-        json.name("revision").number(revision);
-        json.name("events").array();
-        for (Key key : changed.keys()) {
-            if (json.size() >= EventOutput.PIECE_BYTES) {
-                json.drainTo(output.out());
-            }
-            if (!writeIfSmall(json, read(view, key, revision))) {
-                output.writeLarge(json, new EventId(audience, key, revision), () -> render(read(view, key, revision)));
+    /** Renders the events of the visible keys, beginning with the key at the index {@code first}. */
+    EventSegment render(MapView view, long revision, List<Key> keys, int first, Predicate<Key> visible) {
+        JsonWriter json = new JsonWriter(256);
+        int next = first;
+        int readBytes = 0; // values take time to read even if they are not sent
+        while (next < keys.size() && Math.max(json.size(), readBytes) < SEGMENT_BYTES) {
+            Key key = keys.get(next++);
+            if (visible.test(key)) {
+                KeyEvent event = read(view, key, revision);
+                readBytes += event.valueBytes();
+                write(json, event);
             }
         }
-        json.endArray();
+        return new EventSegment(json.toBytes(), next < keys.size() ? next : EventSegment.END);
     }
 
-    /** Waits for a turn before it reads, so that waiting watchers hold no values. */
     private KeyEvent read(MapView view, Key key, long revision) {
-        Turns.step(0);
-        KeyEvent event = Turns.exempt(() -> new KeyEvent(
+        return new KeyEvent(
                 key,
                 Watch.versionOf(view, keyspace, key, revision),
-                withPrevious ? Watch.previous(view, keyspace, key, revision) : Optional.empty()));
-        Turns.step(event.valueBytes());
-        return event;
-    }
-
-    private boolean writeIfSmall(JsonWriter json, KeyEvent event) {
-        boolean isSmall = !withValue || event.valueBytes() <= SMALL_VALUES_BYTES;
-        if (isSmall) {
-            write(json, event);
-        }
-        return isSmall;
-    }
-
-    private byte[] render(KeyEvent event) {
-        JsonWriter json = new JsonWriter(event.valueBytes() + 512);
-        write(json, event);
-        return json.toBytes();
+                withPrevious ? Watch.previous(view, keyspace, key, revision) : Optional.empty());
     }
 
     private void write(JsonWriter json, KeyEvent event) {

@@ -6,6 +6,7 @@ import dev.parley.store.data.Keyspace;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.watch.WatchCursor.Step;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.Optional;
 
 /**
@@ -36,8 +37,8 @@ public interface WatchFeed {
         return view.position().revision();
     }
 
-    /** Writes what the last step found, {@code "revision":R,"events":[…]}, into an object that has begun. Once. */
-    void write(JsonWriter json, StateView view, EventOutput output) throws IOException;
+    /** Writes what the last step found, {@code "revision":R,"events":[…]}, into an object that has begun. Once. May drain the buffer. */
+    void write(JsonWriter json, OutputStream out, EventOutput output) throws IOException;
 
     /**
      * Equal for feeds that write the same from the same place on; empty when it is not worth asking who else does. A text, because it

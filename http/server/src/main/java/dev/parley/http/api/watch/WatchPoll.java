@@ -6,6 +6,7 @@ import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Request;
 import dev.parley.store.storage.StateView;
+import dev.parley.store.turns.Turns;
 import dev.parley.store.watch.WatchCursor.Step;
 import java.io.EOFException;
 import java.io.IOException;
@@ -19,6 +20,7 @@ record WatchPoll(WatchStream.Parts parts, WatchedRange range, WatchFeed feed) {
     private static final Duration SLICE = Duration.ofMillis(500);
 
     Answer answer(Duration wait) {
+        Turns.commit(); // Like a stream, a poll is not refused because one change wakes thousands.
         long deadline = parts.nanos().getAsLong() + wait.toNanos();
         try (Watcher watcher = parts.watches()
                 .open(parts.caller(), WatcherRegistry.Kind.LONG_POLL, range, feed, parts.openedAtMillis())) {
@@ -33,15 +35,20 @@ record WatchPoll(WatchStream.Parts parts, WatchedRange range, WatchFeed feed) {
                 }
                 watcher.await(parts.replica(), left.compareTo(SLICE) < 0 ? left : SLICE);
                 watcher.delivered();
-                if (parts.clientGone().getAsBoolean()) {
-                    throw new Request.ClientGone(new EOFException("the client hung up while it waited for a change"));
-                }
+                requireClient();
             }
         }
     }
 
+    private void requireClient() {
+        if (parts.clientGone().getAsBoolean()) {
+            throw new Request.ClientGone(new EOFException("the client hung up while it waited for a change"));
+        }
+    }
+
     private Optional<Answer> look() {
-        Optional<StateView> newest = parts.replica().view();
+        EventOutput output = parts.output();
+        Optional<StateView> newest = output.view();
         if (newest.isEmpty()) {
             return Optional.empty();
         }
@@ -50,13 +57,13 @@ record WatchPoll(WatchStream.Parts parts, WatchedRange range, WatchFeed feed) {
         try {
             Step step = feed.step(view);
             while (step instanceof Step.Passed) {
+                requireClient();
                 step = feed.step(view);
             }
             return switch (step) {
                 case Step.Changed changed -> {
                     handedOver = true;
-                    yield Optional.of(Answer.of(200).revision(view.position().revision()).stream(
-                            Answer.JSON, new Body(parts, view, feed)));
+                    yield Optional.of(Answer.of(200).revision(view.position().revision()).unbuffered(Answer.JSON, new Body(output, feed)));
                 }
                 case Step.Gone(long compacted) -> throw Compaction.problem("from", compacted);
                 case Step.AtEnd end -> Optional.empty();
@@ -64,7 +71,7 @@ record WatchPoll(WatchStream.Parts parts, WatchedRange range, WatchFeed feed) {
             };
         } finally {
             if (!handedOver) {
-                view.close();
+                output.close();
             }
         }
     }
@@ -78,19 +85,20 @@ record WatchPoll(WatchStream.Parts parts, WatchedRange range, WatchFeed feed) {
     }
 
     /** Holds the state until it is written or given up. */
-    private record Body(WatchStream.Parts parts, StateView view, WatchFeed feed) implements Answer.Stream {
+    private record Body(EventOutput output, WatchFeed feed) implements Answer.Stream {
         @Override
         public void writeTo(OutputStream out) throws IOException {
             JsonWriter json = new JsonWriter(1 << 10);
             json.object();
-            feed.write(json, view, parts.output(out));
+            feed.write(json, out, output);
+            output.closeView();
             json.name("next").number(feed.next()).end();
             json.writeTo(out);
         }
 
         @Override
         public void close() {
-            view.close();
+            output.close();
         }
     }
 }

@@ -99,6 +99,10 @@ public final class WatchResource implements Resource {
     private record From(long revision, String field) {}
 
     private Answer get(ApiRequest request, Keyspace keyspace) {
+        return prepare(request, keyspace).get();
+    }
+
+    private Supplier<Answer> prepare(ApiRequest request, Keyspace keyspace) {
         boolean config = keyspace == Keyspace.CONFIG;
         Params params = request.params(config ? CONFIG_PARAMETERS : PARAMETERS);
         WatchedRange range = config ? WatchedRange.ofConfig(params) : WatchedRange.of(params);
@@ -146,9 +150,9 @@ public final class WatchResource implements Resource {
             Optional<WatchSnapshot> snapshot = initial && from.isEmpty()
                     ? Optional.of(new WatchSnapshot(range.range(), events, read.revision()))
                     : Optional.empty();
-            Supplier<Answer> answer =
-                    () -> readable.mark(seen.answer(request, params, read, range, feed, wait, snapshot));
-            return config ? waiting.during(request, params, range.range(), answer) : answer.get();
+            Supplier<Answer> prepared = seen.prepare(request, params, read, range, feed, wait, snapshot);
+            Supplier<Answer> answer = () -> readable.mark(prepared.get());
+            return config ? () -> waiting.during(request, params, range.range(), answer) : answer;
         }
     }
 

@@ -16,6 +16,7 @@ import dev.parley.store.replica.Replica;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 
 /** Answers requests to watch something, as a stream or a long poll. @param silenceMax a bookmark comes after it */
 public record WatchService(Replica replica, WatcherRegistry watches, Environment ambient, Duration silenceMax) {
@@ -56,8 +57,9 @@ public record WatchService(Replica replica, WatcherRegistry watches, Environment
      * @param read the state the feed begins with, closed by the caller
      * @param wait as {@link #wait} says
      * @param snapshot comes first on a stream; the feed begins behind it
+     * @return to be called after {@code read} is closed, whose memtables would otherwise stay in memory while a poll waits
      */
-    public Answer answer(
+    public Supplier<Answer> prepare(
             ApiRequest request,
             Params params,
             OpenRead read,
@@ -83,11 +85,14 @@ public record WatchService(Replica replica, WatcherRegistry watches, Environment
                 request::isClientGone,
                 request.heap());
         if (wait.isPresent()) {
-            return withLog(request.waits().during(() -> new WatchPoll(parts, range, feed).answer(wait.get())));
+            return () -> withLog(request.waits().during(() -> new WatchPoll(parts, range, feed).answer(wait.get())));
         }
-        var stream = new WatchStream(parts, range, feed, snapshot, check);
-        request.whenClientPossiblyGone(stream::checkClientSoon);
-        return withLog(read.mark(Answer.of(200)).events(stream));
+        Answer head = read.mark(Answer.of(200));
+        return () -> {
+            var stream = new WatchStream(parts, range, feed, snapshot, check);
+            request.whenClientPossiblyGone(stream::checkClientSoon);
+            return withLog(head.events(stream));
+        };
     }
 
     /** The request's {@code Last-Event-ID} if this node cannot confirm it, or else 0. */
@@ -112,13 +117,14 @@ public record WatchService(Replica replica, WatcherRegistry watches, Environment
      *
      * @throws Problem the given one, for all other clients
      */
-    Answer refuse(Request request, OpenRead read, Problem problem, long historyStart) {
+    Supplier<Answer> refuse(Request request, OpenRead read, Problem problem, long historyStart) {
         if (!request.hasHeader(LAST_EVENT_ID)
                 || !new AcceptedTypes(request.headerLines("Accept")).isOnly(Answer.EVENTS)) {
             throw read.mark(problem);
         }
         JsonWriter json = new JsonWriter(128).ascii(LONG_RETRY);
         WatchStream.writeLagged(json, historyStart);
-        return withLog(read.mark(Answer.of(200)).body(Answer.EVENTS, json.toBytes()));
+        Answer lagged = withLog(read.mark(Answer.of(200)).body(Answer.EVENTS, json.toBytes()));
+        return () -> lagged;
     }
 }

@@ -195,7 +195,7 @@ final class WatchSocket implements WebSocketHandler {
                         wanted.feed(),
                         parts.ambient().epochMillis().getAsLong(),
                         over::get);
-        SocketWatch opened = new SocketWatch(parts, id, watcher, over, this::send, (same, problem) -> {
+        SocketWatch opened = new SocketWatch(parts, id, watcher, over, this, (same, problem) -> {
             right.run();
             gone(same, problem);
         });
@@ -222,27 +222,30 @@ final class WatchSocket implements WebSocketHandler {
     }
 
     private void send(JsonWriter json) {
-        send(json::writeTo);
+        send(json::writeTo, () -> {});
     }
 
-    /** Writes one message. */
+    /** Writes one message, or nothing. */
     @FunctionalInterface
     interface Message {
         void writeTo(OutputStream out) throws IOException;
     }
 
-    /** One message at a time; waits until the connection has taken it. */
-    private void send(Message message) {
+    /** One message at a time; waits until the connection has taken it. @param beforeWaiting runs if another message is being sent */
+    void send(Message message, Runnable beforeWaiting) {
         Optional<WebSocketSession> session = connection.session();
         if (ended.get() || session.isEmpty()) {
             return;
         }
         Frames frames = new Frames(session.get(), parts.silenceMax().multipliedBy(HEARTBEATS_MISSED_MAX));
         boolean whole = false;
-        sending.lock();
+        if (!sending.tryLock()) {
+            beforeWaiting.run();
+            sending.lock();
+        }
         try {
             message.writeTo(frames);
-            frames.send(true);
+            frames.finish();
             whole = true;
         } catch (IOException broken) {
             LOG.atDebug().setCause(broken).log("Could not send a message to a WebSocket client.");
@@ -259,7 +262,10 @@ final class WatchSocket implements WebSocketHandler {
     private static final class Frames extends OutputStream {
         private final WebSocketSession session;
         private final Duration patience;
-        private byte[] held = {};
+        private boolean hasBegun;
+
+        /** A write waits here until the next write or flush, because it may be the last. */
+        private String held = "";
 
         Frames(WebSocketSession session, Duration patience) {
             this.session = session;
@@ -273,14 +279,27 @@ final class WatchSocket implements WebSocketHandler {
 
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
-            if (held.length > 0) {
-                send(false);
-            }
-            held = java.util.Arrays.copyOfRange(bytes, offset, offset + length);
+            hasBegun = true;
+            flush();
+            held = new String(bytes, offset, length, java.nio.charset.StandardCharsets.UTF_8);
         }
 
-        void send(boolean last) throws IOException {
-            String text = new String(held, java.nio.charset.StandardCharsets.UTF_8);
+        @Override
+        public void flush() throws IOException {
+            if (!held.isEmpty()) {
+                send(false);
+            }
+        }
+
+        void finish() throws IOException {
+            if (hasBegun) {
+                send(true);
+            }
+        }
+
+        private void send(boolean last) throws IOException {
+            String text = held;
+            held = "";
             if (!session.sendPart(text, last, patience.toMillis())) {
                 throw new IOException("the client has stopped reading");
             }

@@ -9,7 +9,6 @@ import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.StreamMemory;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.replica.Replica;
-import dev.parley.store.storage.StateView;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.watch.WatchCursor.Step;
 import java.io.IOException;
@@ -25,8 +24,8 @@ import java.util.function.LongSupplier;
 
 /** A watch as a stream of server-sent events. Reads the next revisions only when the ones before are written. */
 final class WatchStream implements Answer.Stream {
-    /** So much is written at once, so that a state is not held for long. */
-    private static final int CHUNK_BYTES = 64 << 10;
+    /** The size of a snapshot's messages. It stays below 64 KiB, which a response sends even when memory is short. */
+    private static final int PAGE_BYTES = 63 << 10;
 
     /** What a watcher keeps while nothing happens. */
     private static final int IDLE_BYTES_MAX = 128;
@@ -46,9 +45,9 @@ final class WatchStream implements Answer.Stream {
             Duration silenceMax,
             BooleanSupplier clientGone,
             HeapShare.Part heap) {
-        EventOutput output(OutputStream out) {
-            return watches.output(
-                    out, new StreamMemory(heap, nanos, () -> watches.isStopping() || clientGone.getAsBoolean()));
+        EventOutput output() {
+            var memory = new StreamMemory(heap, nanos, () -> watches.isStopping() || clientGone.getAsBoolean());
+            return new EventOutput(replica, memory, watches.segments(), 0);
         }
     }
 
@@ -160,9 +159,6 @@ final class WatchStream implements Answer.Stream {
     private boolean writeWhatIsThere(OutputStream out) throws IOException {
         while (!watcher.isStopping()) {
             Step step = writeChunk(out);
-            if (json.size() > 0) {
-                flush(out);
-            }
             watcher.delivered();
             switch (step) {
                 case Step.AtEnd end -> {
@@ -190,39 +186,35 @@ final class WatchStream implements Answer.Stream {
             feed.skip(written.get().upTo());
             return written.get().last();
         }
-        Step step = readChunk(out);
-        if (form.isPresent() && json.size() > 0 && json.isWhole()) {
-            recent.add(form.get(), from, new RecentMessages.Messages(json.toBytes(), feed.readRevision(), step));
-        }
-        return step;
-    }
-
-    private Step readChunk(OutputStream out) throws IOException {
-        Optional<StateView> newest = parts.replica().view();
-        if (newest.isEmpty()) {
-            return new Step.AtEnd();
-        }
-        try (StateView view = newest.get()) {
-            while (true) {
-                Step step = feed.step(view);
-                if (!(step instanceof Step.Changed)) {
-                    return step;
+        try (EventOutput output = parts.output()) {
+            Step step = readChunk(out, output);
+            output.closeView();
+            if (json.size() > 0) {
+                if (form.isPresent() && json.isWhole()) {
+                    recent.add(form.get(), from, new RecentMessages.Messages(json.toBytes(), feed.readRevision(), step));
                 }
-                json.ascii("id: " + (feed.next() - 1) + "\ndata: ").object();
-                feed.write(json, view, parts.output(out));
-                json.end().ascii("\n\n");
-                if (isChunkFull()) {
-                    return new Step.Passed();
-                }
+                flush(out);
             }
+            return step;
         }
     }
 
-    /** While memory is short, a stream buffers little more than one revision. */
-    private boolean isChunkFull() {
-        return !json.isWhole()
-                || json.size() >= EventOutput.PIECE_BYTES
-                || (json.size() > HeapShare.UNCOUNTED_BYTES && !parts.heap().hasRoom(CHUNK_BYTES));
+    private Step readChunk(OutputStream out, EventOutput output) throws IOException {
+        do {
+            Step step = output.view().map(feed::step).orElseGet(Step.AtEnd::new);
+            if (!(step instanceof Step.Changed)) {
+                return step;
+            }
+            json.ascii("id: " + (feed.next() - 1) + "\ndata: ").object();
+            feed.write(json, out, output);
+            json.end().ascii("\n\n");
+        } while (!isChunkFull(output));
+        return new Step.Passed();
+    }
+
+    /** While memory is short, a stream sends what it has before its buffer would need any. */
+    private boolean isChunkFull(EventOutput output) {
+        return !json.isWhole() || json.size() >= EventOutput.PIECE_BYTES || !output.mayBuffer(json.size() + HeapShare.UNCOUNTED_BYTES / 2);
     }
 
     private void bookmarkWhenDue(OutputStream out) throws IOException {
@@ -266,19 +258,20 @@ final class WatchStream implements Answer.Stream {
     private boolean writeSnapshot(WatchSnapshot first, OutputStream out) throws IOException {
         Optional<KeyRange> rest = Optional.of(first.range());
         while (rest.isPresent()) {
-            Optional<StateView> newest = parts.replica().view();
-            if (newest.isEmpty()) {
-                return false;
-            }
-            try (StateView view = newest.get()) {
-                long compacted = ClusterState.compactionRevision(view);
-                if (first.revision() < compacted) {
-                    lagged(compacted, out);
+            try (EventOutput output = parts.output()) {
+                Optional<Long> compacted = output.view().map(ClusterState::compactionRevision);
+                if (compacted.isEmpty()) {
                     return false;
                 }
-                rest = first.page(json, view, rest.get(), CHUNK_BYTES);
+                if (first.revision() < compacted.get()) {
+                    output.closeView();
+                    lagged(compacted.get(), out);
+                    return false;
+                }
+                rest = first.page(json, out, output, rest.get(), PAGE_BYTES);
+                output.closeView();
+                flush(out);
             }
-            flush(out);
         }
         return true;
     }

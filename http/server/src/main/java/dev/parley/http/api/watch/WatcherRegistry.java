@@ -3,9 +3,6 @@ package dev.parley.http.api.watch;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.UserLimit;
 import dev.parley.http.api.poll.WatchedRange;
-import dev.parley.http.message.SharedMessages;
-import dev.parley.http.message.StreamMemory;
-import java.io.OutputStream;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +36,7 @@ public final class WatcherRegistry {
     private final Set<Runnable> ends = ConcurrentHashMap.newKeySet();
     private final AtomicLong ids = new AtomicLong();
     private final RecentMessages recent = new RecentMessages();
-    private final SharedMessages<byte[]> largeEvents = new SharedMessages<>();
+    private final SharedSegments segments = new SharedSegments();
     private final BooleanSupplier stopping;
 
     public WatcherRegistry(BooleanSupplier stopping) {
@@ -50,8 +47,8 @@ public final class WatcherRegistry {
         return recent;
     }
 
-    EventOutput output(OutputStream out, StreamMemory memory) {
-        return new EventOutput(out, memory, largeEvents);
+    SharedSegments segments() {
+        return segments;
     }
 
     public boolean isStopping() {

@@ -8,8 +8,10 @@
  * {@code OpenWatches} reads a revision once for the watches of a stream that have the same range and position.
  *
  * <p><b>A watch that resumes</b> skips the revisions that did not change its range, which {@code RangeChanges} finds in the tables.
- * {@code ResumeCheck} detects a position from a former cluster. In both APIs, watches share a large event through
- * {@code SharedMessages}, and wait for memory in {@code StreamMemory}.
+ * {@code ResumeCheck} detects a position from a former cluster.
+ *
+ * <p><b>A watch that waits</b> keeps no decoded revision, and its events are charged to the budget, as {@code EventOutput} explains. In
+ * both APIs, watches share large events through {@code SharedMessages}, and wait for memory in {@code StreamMemory}.
  */
 @NullMarked
 package dev.parley.http.api.watch;
