@@ -132,7 +132,9 @@ public final class WatchCursor {
             boolean areFew = select(watch, view, record.get(), KEPT_KEYS_BYTES_MAX, keys);
             long revision = next++;
             if (!keys.isEmpty()) {
-                return areFew ? new Step.Changed(revision, keys) : new Step.Changed(revision, List.of(), Optional.of(watch));
+                return areFew
+                        ? new Step.Changed(revision, keys)
+                        : new Step.Changed(revision, List.of(), Optional.of(watch));
             }
             if (newest - next >= SHORTCUT_REVISIONS_MIN) {
                 // A shortcut starts at a revision that exists, so it may cross the gap of a restore.

@@ -113,8 +113,9 @@ final class RolloutModelTest {
             while (true) {
                 switch (cursor.step(view, upTo)) {
                     case WatchCursor.Step.Changed changed ->
-                        changed.keys(view).forEach(key -> events.add(changed.revision() + " " + key + " "
-                                + valueOf(Watch.versionOf(view, Keyspace.CONFIG, key, changed.revision()))));
+                        changed.keys(view)
+                                .forEach(key -> events.add(changed.revision() + " " + key + " "
+                                        + valueOf(Watch.versionOf(view, Keyspace.CONFIG, key, changed.revision()))));
                     case WatchCursor.Step.Passed passed -> {}
                     case WatchCursor.Step.AtEnd end -> {
                         return;

@@ -8,10 +8,14 @@ import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.RevisionRecord;
 import dev.parley.store.table.file.EncodedKeys;
+import dev.parley.store.turns.Party;
+import dev.parley.store.turns.Turns;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class RecordRunTest {
@@ -61,5 +65,20 @@ class RecordRunTest {
         assertEquals(Optional.of(record(5)), run.at(5));
         run.append(record(6));
         assertEquals(Optional.of(record(6)), run.at(6));
+    }
+
+    @Test
+    void onlyALargeRecordWaitsForATurnToBeDecoded() {
+        for (int changes : new int[] {10, 10_000}) {
+            var records = new RecordRun();
+            var change = new RevisionRecord.Change(Keyspace.KV, Key.of("key"));
+            records.append(new RevisionRecord(1, 0, "n1", "", Collections.nCopies(changes, change)));
+            var turns = new Turns(1, 0, () -> 0);
+            Runnable read = () -> records.at(1);
+            CompletableFuture.runAsync(
+                            () -> turns.run(() -> Party.ofUser("ann"), () -> false, read), Thread::startVirtualThread)
+                    .join();
+            assertEquals(changes > 10, turns.usage().recent().isPresent());
+        }
     }
 }

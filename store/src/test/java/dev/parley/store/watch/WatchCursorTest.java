@@ -301,8 +301,9 @@ final class WatchCursorTest {
     private void collect(Step step, List<Done> seen) {
         if (step instanceof Step.Changed changed) {
             long revision = changed.revision();
-            changed.keys(map).forEach(key -> seen.add(
-                    new Done(revision, key, Watch.versionOf(map, Keyspace.KV, key, revision) instanceof Version.Live)));
+            changed.keys(map)
+                    .forEach(key -> seen.add(new Done(
+                            revision, key, Watch.versionOf(map, Keyspace.KV, key, revision) instanceof Version.Live)));
         } else {
             assertTrue(step instanceof Step.AtEnd || step instanceof Step.Passed, step::toString);
         }

@@ -54,6 +54,19 @@ class SharedMessagesTest {
     }
 
     @Test
+    void aWaitContinuesWhileOtherStreamsAreServed() {
+        share.part().require(1_000);
+        var polls = new AtomicLong();
+        var stream = new StreamMemory(share.part(), () -> polls.get() * StreamMemory.WAIT_MAX.toNanos() / 2, () -> {
+            share.servedStreams.incrementAndGet();
+            return polls.incrementAndGet() == 5;
+        });
+        assertFalse(stream.take(1));
+        assertFalse(stream.await());
+        assertEquals(5, polls.get());
+    }
+
+    @Test
     void aWaitEndsWithItsStreamOrItsTime() {
         share.part().require(1_000);
         var clock = new AtomicLong();

@@ -147,7 +147,8 @@ public final class Table implements Layer {
         if (revision < info.revisionMin() || revision > info.revisionMax()) {
             return Optional.empty();
         }
-        Optional<StoredValue> found = read(() -> Optional.ofNullable((StoredValue) entries.get(EncodedKeys.revision(revision))));
+        Optional<StoredValue> found =
+                read(() -> Optional.ofNullable((StoredValue) entries.get(EncodedKeys.revision(revision))));
         return found.map(stored -> {
             Layer.beforeDecodingRecord(stored.kind() == StoredValue.SPILLED ? stored.spilledLength() : stored.length());
             return read(() -> RevisionRecord.decode(revision, Bytes.wrap(values.content(stored))));
