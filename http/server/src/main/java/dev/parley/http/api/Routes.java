@@ -108,6 +108,7 @@ import dev.parley.http.api.secret.SecretListResource;
 import dev.parley.http.api.settings.HttpConfig;
 import dev.parley.http.api.signin.SessionResource;
 import dev.parley.http.api.signin.SignInResource;
+import dev.parley.http.api.watch.PositionCheck;
 import dev.parley.http.api.watch.WatchResource;
 import dev.parley.http.api.watch.WatchService;
 import dev.parley.http.api.watch.WatcherRegistry;
@@ -142,7 +143,12 @@ public final class Routes implements Protocol {
         MemberStates members = new MemberStates(config.node(), replica, node.facts(), board);
         ProcessWait processWait = new ProcessWait(replica, nanos, stopping);
         LongPoll longPoll = new LongPoll(replica, nanos, stopping);
-        WatchService watching = new WatchService(replica, watches, node.environment(), config.silenceMax());
+        WatchService watching = new WatchService(
+                replica,
+                watches,
+                new PositionCheck(replica, node.environment().nanos(), watches),
+                node.environment(),
+                config.silenceMax());
         ConfigChecker configChecker =
                 ConfigChecker.withInstalledValidators(node.facts().plugins().validators(), config.sealingKeys());
         var configProposer = new ConfigProposer(

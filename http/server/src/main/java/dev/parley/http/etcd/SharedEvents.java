@@ -40,7 +40,8 @@ final class SharedEvents {
 
     private final Cache<Wanted, List<Event>> recent = CacheBuilder.newBuilder()
             .maximumWeight(BYTES_MAX)
-            .weigher((Wanted wanted, List<Event> events) -> ENTRY_BYTES + wanted.rangeBytes()
+            .weigher((Wanted wanted, List<Event> events) -> ENTRY_BYTES
+                    + wanted.rangeBytes()
                     + events.stream()
                             .mapToInt(event ->
                                     EVENT_BYTES + event.getKv().getKey().size() + event.getSerializedSize())
@@ -59,13 +60,15 @@ final class SharedEvents {
     private final SharedMessages<List<Event>> large = new SharedMessages<>();
 
     /** Events that are too large for {@link #recent}. Weak values let fast clients share them without keeping anything alive. */
-    private final Cache<Wanted, List<Event>> lastLarge = CacheBuilder.newBuilder().weakValues().maximumSize(16).build();
+    private final Cache<Wanted, List<Event>> lastLarge =
+            CacheBuilder.newBuilder().weakValues().maximumSize(16).build();
 
     private record Wanted(Step.Changed changed, boolean previous) {
         int rangeBytes() {
             return changed.selector()
                     .map(Watch::range)
-                    .map(range -> range.start().size() + range.end().map(Bytes::size).orElse(0))
+                    .map(range ->
+                            range.start().size() + range.end().map(Bytes::size).orElse(0))
                     .orElse(0);
         }
     }
@@ -90,7 +93,8 @@ final class SharedEvents {
 
         /** As {@link SharedMessages#use}. @param bytesToSend as {@link EtcdExchange#bytesToSend} */
         Optional<SharedMessages.Use<List<Event>>> use(LongUnaryOperator bytesToSend, StreamMemory memory) {
-            long ownBytes = bytesToSend.applyAsLong(bytes + (long) count * FIELD_NAMES_BYTES) + (long) count * REFERENCE_BYTES;
+            long ownBytes =
+                    bytesToSend.applyAsLong(bytes + (long) count * FIELD_NAMES_BYTES) + (long) count * REFERENCE_BYTES;
             if (heapBytes() > SMALL_BYTES) {
                 var use = large.use(wanted, heapBytes(), ownBytes, events, memory);
                 use.ifPresent(taken -> lastLarge.put(wanted, taken.message()));
@@ -117,7 +121,9 @@ final class SharedEvents {
         var tally = new Tally(wanted);
         while (true) {
             Optional<Measured> measured = known(wanted).or(() -> tally.readOn(view));
-            if (withPrevious && tally.bytes > BYTES_MAX && !heap.fits(BYTES_PER_BYTE * (tally.bytes + (long) tally.count * EVENT_BYTES))) {
+            if (withPrevious
+                    && tally.bytes > BYTES_MAX
+                    && !heap.fits(BYTES_PER_BYTE * (tally.bytes + (long) tally.count * EVENT_BYTES))) {
                 return measure(view, changed, false, heap);
             }
             if (measured.isPresent()) {
@@ -171,7 +177,9 @@ final class SharedEvents {
         }
 
         private List<Event> readAll(StateView view) {
-            return wanted.changed().keys(view).stream().map(key -> read(view, key)).toList();
+            return wanted.changed().keys(view).stream()
+                    .map(key -> read(view, key))
+                    .toList();
         }
 
         private Event read(StateView view, Key key) {

@@ -46,6 +46,14 @@ public final class Answer {
     private boolean revisionKnown;
     private long tag;
 
+    /**
+     * Ends a stream of {@link #events} normally, and then closes its connection. Behind a proxy that balances connections, a client would
+     * otherwise reconnect to the same node.
+     */
+    public static final class Dismissal extends IOException {
+        private static final long serialVersionUID = 1;
+    }
+
     private Answer(int status) {
         this.status = status;
     }

@@ -15,6 +15,7 @@ import java.util.concurrent.Executor;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.http.PreEncodedHttpField;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Response;
@@ -209,6 +210,10 @@ final class AnswerWriter {
                 if (stream.writeNext(out, this::resume)) {
                     return;
                 }
+            } catch (Answer.Dismissal dismissal) {
+                stream.close();
+                finishAndDisconnect();
+                return;
             } catch (Request.ClientGone | IOException gone) {
                 stream.close();
                 abort(request, gone, end);
@@ -220,6 +225,14 @@ final class AnswerWriter {
             }
             stream.close();
             response.write(true, null, end);
+        }
+
+        /** A connection of HTTP/2 stays open, because it carries other requests. */
+        private void finishAndDisconnect() {
+            var connection = response.getRequest().getConnectionMetaData();
+            var endPoint = connection.getConnection().getEndPoint();
+            boolean isShared = connection.getHttpVersion() == HttpVersion.HTTP_2;
+            response.write(true, null, isShared ? end : Callback.from(end, () -> endPoint.close()));
         }
     }
 

@@ -37,7 +37,8 @@ record LedgerWatch(WatchService desk) {
         ReadLevel level = ReadLevel.of(params);
         try (OpenRead read = level.beginning(from.isPresent()).open(request.replica())) {
             WatchFeed feed = new LedgerFeed(ledger, key, params.flag("base64"), from, read);
-            return desk.prepare(request, params, read, WatchedRange.ofLedger(ledger, key), feed, wait, Optional.empty());
+            return desk.prepare(
+                    request, params, read, WatchedRange.ofLedger(ledger, key), feed, wait, Optional.empty());
         }
     }
 

@@ -40,7 +40,7 @@ public record ReadLevel(boolean stale, long revisionMin, Optional<Long> revision
                 params.timeout());
     }
 
-    private static boolean isStale(String consistency) {
+    public static boolean isStale(String consistency) {
         return switch (consistency) {
             case "linearizable" -> false;
             case "stale" -> true;

@@ -112,7 +112,9 @@ public final class LedgerFeed implements WatchFeed {
     }
 
     private EventSegment render(StateView view) {
-        Kept kept = Turns.exempt(() -> Ledgers.entry(view, ledger, next - 1, view.position().revision())).orElseThrow();
+        Kept kept = Turns.exempt(() ->
+                        Ledgers.entry(view, ledger, next - 1, view.position().revision()))
+                .orElseThrow();
         JsonWriter json = new JsonWriter(512).object().name("type").text("append");
         LedgerJson.fields(json, kept, base64);
         return new EventSegment(json.end().toBytes(), EventSegment.END);

@@ -16,7 +16,8 @@ final class SharedSegments {
     private final SharedMessages<EventSegment> inUse = new SharedMessages<>();
 
     /** Fast clients are served one after the other. Weak values let them share the rendering without keeping anything alive. */
-    private final Cache<Object, EventSegment> byId = CacheBuilder.newBuilder().weakValues().maximumSize(IDS_MAX).build();
+    private final Cache<Object, EventSegment> byId =
+            CacheBuilder.newBuilder().weakValues().maximumSize(IDS_MAX).build();
 
     Optional<EventSegment> find(Object id) {
         return Optional.ofNullable(byId.getIfPresent(id));

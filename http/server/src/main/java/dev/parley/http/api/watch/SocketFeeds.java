@@ -25,13 +25,24 @@ import java.util.function.Supplier;
 
 /** Reads what a client of a WebSocket wants to watch: keys, or with {@code ledger} the entries of one. */
 final class SocketFeeds {
-    private static final List<String> LEDGER_FIELDS = List.of("id", "ledger", "key", "from", "base64");
-    static final List<String> FIELDS =
-            List.of("id", "ledger", "key", "prefix", "start", "end", "from", "prev", "keys_only", "filter", "base64");
+    private static final List<String> LEDGER_FIELDS = List.of("id", "ledger", "key", "from", "base64", "consistency");
+    static final List<String> FIELDS = List.of(
+            "id",
+            "ledger",
+            "key",
+            "prefix",
+            "start",
+            "end",
+            "from",
+            "prev",
+            "keys_only",
+            "filter",
+            "base64",
+            "consistency");
 
     private SocketFeeds() {}
 
-    record Opened(WatchedRange range, WatchFeed feed) {}
+    record Opened(WatchedRange range, WatchFeed feed, boolean isStale) {}
 
     /** @param open throws a {@link Problem} when the rest of the request is malformed, or it cannot be had */
     record Wanted(Need need, Supplier<Opened> open) {}
@@ -51,8 +62,9 @@ final class SocketFeeds {
         Optional<Key> key = body.text("key").map(text -> PathKeys.ofField(body.pointer("key"), text));
         boolean base64 = body.flag("base64");
         Optional<Long> from = body.number("from", 0, Numbers.MAX);
-        try (OpenRead read = begin(from, replica)) {
-            return new Opened(WatchedRange.ofLedger(ledger, key), new LedgerFeed(ledger, key, base64, from, read));
+        try (OpenRead read = begin(body, from, replica)) {
+            return new Opened(
+                    WatchedRange.ofLedger(ledger, key), new LedgerFeed(ledger, key, base64, from, read), isStale(body));
         }
     }
 
@@ -62,18 +74,22 @@ final class SocketFeeds {
         WatchEvents events =
                 new WatchEvents(Keyspace.KV, !body.flag("keys_only"), body.flag("prev"), body.flag("base64"));
         Optional<Long> from = body.number("from", 0, Numbers.MAX);
-        try (OpenRead read = begin(from, replica)) {
+        try (OpenRead read = begin(body, from, replica)) {
             long compacted = ClusterState.compactionRevision(read.view());
             if (from.isPresent() && from.get() < compacted) {
                 throw Compaction.problem(body.pointer("from"), compacted);
             }
             WatchCursor cursor = new WatchCursor(watch, from.orElse(read.revision() + 1));
-            return new Opened(range, new KeyFeed(cursor, events));
+            return new Opened(range, new KeyFeed(cursor, events), isStale(body));
         }
     }
 
-    private static OpenRead begin(Optional<Long> from, Replica replica) {
-        return new ReadLevel(false, 0, Optional.empty(), Params.TIMEOUT_DEFAULT)
+    private static boolean isStale(JsonObject body) {
+        return body.text("consistency").map(ReadLevel::isStale).orElse(false);
+    }
+
+    private static OpenRead begin(JsonObject body, Optional<Long> from, Replica replica) {
+        return new ReadLevel(isStale(body), 0, Optional.empty(), Params.TIMEOUT_DEFAULT)
                 .beginning(from.isPresent())
                 .open(replica);
     }

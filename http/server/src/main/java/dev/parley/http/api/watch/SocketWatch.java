@@ -1,5 +1,6 @@
 package dev.parley.http.api.watch;
 
+import com.google.common.collect.Comparators;
 import dev.parley.http.api.answer.Compaction;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
@@ -22,6 +23,7 @@ final class SocketWatch {
     private final WatchSocket.Parts parts;
     private final WatchId id;
     private final Watcher watcher;
+    private final PositionCheck.Deadline deadline;
     private final AtomicBoolean over;
     private final WatchSocket socket;
     private final BiConsumer<WatchId, Optional<Problem>> gone;
@@ -37,12 +39,14 @@ final class SocketWatch {
             WatchSocket.Parts parts,
             WatchId id,
             Watcher watcher,
+            PositionCheck.Deadline deadline,
             AtomicBoolean over,
             WatchSocket socket,
             BiConsumer<WatchId, Optional<Problem>> gone) {
         this.parts = parts;
         this.id = id;
         this.watcher = watcher;
+        this.deadline = deadline;
         this.over = over;
         this.socket = socket;
         this.gone = gone;
@@ -70,8 +74,13 @@ final class SocketWatch {
                 if (problem.isPresent()) {
                     break;
                 }
+                Duration untilDeadline = deadline.left();
+                if (!untilDeadline.isPositive()) {
+                    socket.dismiss();
+                    break;
+                }
                 if (left.isPositive()) {
-                    watcher.await(parts.replica(), left);
+                    watcher.await(parts.replica(), Comparators.min(left, untilDeadline));
                     watcher.delivered();
                 } else {
                     note("bookmark");

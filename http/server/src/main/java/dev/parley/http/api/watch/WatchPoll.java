@@ -4,6 +4,7 @@ import dev.parley.http.api.answer.Compaction;
 import dev.parley.http.api.poll.WatchedRange;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
+import dev.parley.http.message.Problem;
 import dev.parley.http.message.Request;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.turns.Turns;
@@ -19,7 +20,8 @@ record WatchPoll(WatchStream.Parts parts, WatchedRange range, WatchFeed feed) {
     /** How long a client that hung up goes unnoticed. */
     private static final Duration SLICE = Duration.ofMillis(500);
 
-    Answer answer(Duration wait) {
+    /** @param confirm brings this node up to date before it says that nothing has changed, or throws a {@link Problem} */
+    Answer answer(Duration wait, Runnable confirm) {
         Turns.commit(); // Like a stream, a poll is not refused because one change wakes thousands.
         long deadline = parts.nanos().getAsLong() + wait.toNanos();
         try (Watcher watcher = parts.watches()
@@ -31,13 +33,25 @@ record WatchPoll(WatchStream.Parts parts, WatchedRange range, WatchFeed feed) {
                 }
                 Duration left = Duration.ofNanos(deadline - parts.nanos().getAsLong());
                 if (!left.isPositive() || watcher.isStopping()) {
-                    return nothing();
+                    return lastLook(confirm);
                 }
                 watcher.await(parts.replica(), left.compareTo(SLICE) < 0 ? left : SLICE);
                 watcher.delivered();
                 requireClient();
             }
         }
+    }
+
+    private Answer lastLook(Runnable confirm) {
+        try {
+            confirm.run();
+        } catch (Problem unconfirmed) {
+            if (unconfirmed.type().status() != 503) {
+                throw unconfirmed; // the caller may have lost its permission
+            }
+            return look().orElseThrow(() -> unconfirmed);
+        }
+        return look().orElseGet(this::nothing);
     }
 
     private void requireClient() {
@@ -63,7 +77,9 @@ record WatchPoll(WatchStream.Parts parts, WatchedRange range, WatchFeed feed) {
             return switch (step) {
                 case Step.Changed changed -> {
                     handedOver = true;
-                    yield Optional.of(Answer.of(200).revision(view.position().revision()).unbuffered(Answer.JSON, new Body(output, feed)));
+                    yield Optional.of(Answer.of(200)
+                            .revision(view.position().revision())
+                            .unbuffered(Answer.JSON, new Body(output, feed)));
                 }
                 case Step.Gone(long compacted) -> throw Compaction.problem("from", compacted);
                 case Step.AtEnd end -> Optional.empty();

@@ -3,6 +3,7 @@ package dev.parley.http.api.watch;
 import dev.parley.http.api.answer.Compaction;
 import dev.parley.http.api.poll.WatchedRange;
 import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.settings.Environment;
 import dev.parley.http.message.AcceptedTypes;
@@ -19,7 +20,8 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /** Answers requests to watch something, as a stream or a long poll. @param silenceMax a bookmark comes after it */
-public record WatchService(Replica replica, WatcherRegistry watches, Environment ambient, Duration silenceMax) {
+public record WatchService(
+        Replica replica, WatcherRegistry watches, PositionCheck position, Environment ambient, Duration silenceMax) {
     private static final Duration WAIT_DEFAULT = Duration.ofSeconds(30);
     private static final Duration WAIT_MAX = Duration.ofMinutes(5);
     private static final String LAST_EVENT_ID = "Last-Event-ID";
@@ -30,7 +32,7 @@ public record WatchService(Replica replica, WatcherRegistry watches, Environment
 
     /** The same, with another view of the state. */
     WatchService on(Replica other) {
-        return other == replica ? this : new WatchService(other, watches, ambient, silenceMax);
+        return other == replica ? this : new WatchService(other, watches, position, ambient, silenceMax);
     }
 
     /** How long a long poll waits; empty for a stream. */
@@ -84,12 +86,19 @@ public record WatchService(Replica replica, WatcherRegistry watches, Environment
                 silenceMax,
                 request::isClientGone,
                 request.heap());
+        ReadLevel level = ReadLevel.of(params);
         if (wait.isPresent()) {
-            return () -> withLog(request.waits().during(() -> new WatchPoll(parts, range, feed).answer(wait.get())));
+            Runnable confirm = () -> {
+                if (!level.stale() && !ReleasedPolls.includes(request)) {
+                    level.open(replica).close();
+                }
+            };
+            return () -> withLog(
+                    request.waits().during(() -> new WatchPoll(parts, range, feed).answer(wait.get(), confirm)));
         }
         Answer head = read.mark(Answer.of(200));
         return () -> {
-            var stream = new WatchStream(parts, range, feed, snapshot, check);
+            var stream = new WatchStream(parts, range, feed, snapshot, check, position.begin(level.stale()));
             request.whenClientPossiblyGone(stream::checkClientSoon);
             return withLog(head.events(stream));
         };

@@ -22,7 +22,8 @@ record WatchSnapshot(KeyRange range, WatchEvents events, long revision) {
      * @param bytesMax about how long a message becomes
      * @return what is left of the range then
      */
-    Optional<KeyRange> page(JsonWriter json, OutputStream out, EventOutput output, KeyRange from, int bytesMax) throws IOException {
+    Optional<KeyRange> page(JsonWriter json, OutputStream out, EventOutput output, KeyRange from, int bytesMax)
+            throws IOException {
         json.ascii("event: snapshot\ndata: ").object().name("revision").number(revision);
         json.name("items").array();
         var page = new PageFiller(this, json, output, bytesMax);
@@ -38,7 +39,8 @@ record WatchSnapshot(KeyRange range, WatchEvents events, long revision) {
     }
 
     private EventSegment segment(StateView view, Key key) {
-        Version.Live version = Turns.exempt(() -> view.liveAt(events.keyspace(), key, revision)).orElseThrow();
+        Version.Live version = Turns.exempt(() -> view.liveAt(events.keyspace(), key, revision))
+                .orElseThrow();
         return new EventSegment(render(key, version), EventSegment.END);
     }
 
@@ -74,7 +76,8 @@ record WatchSnapshot(KeyRange range, WatchEvents events, long revision) {
             }
             last = Optional.of(key);
             count++;
-            isLastUnwritten = (snapshot.events().withValue() && version.value().size() > bytesMax) || !buffer(snapshot.render(key, version));
+            isLastUnwritten = (snapshot.events().withValue() && version.value().size() > bytesMax)
+                    || !buffer(snapshot.render(key, version));
             return true;
         }
 

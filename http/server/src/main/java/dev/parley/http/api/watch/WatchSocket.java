@@ -195,7 +195,8 @@ final class WatchSocket implements WebSocketHandler {
                         wanted.feed(),
                         parts.ambient().epochMillis().getAsLong(),
                         over::get);
-        SocketWatch opened = new SocketWatch(parts, id, watcher, over, this, (same, problem) -> {
+        PositionCheck.Deadline deadline = parts.desk().position().begin(wanted.isStale());
+        SocketWatch opened = new SocketWatch(parts, id, watcher, deadline, over, this, (same, problem) -> {
             right.run();
             gone(same, problem);
         });
@@ -303,6 +304,21 @@ final class WatchSocket implements WebSocketHandler {
             if (!session.sendPart(text, last, patience.toMillis())) {
                 throw new IOException("the client has stopped reading");
             }
+        }
+    }
+
+    /** Closes the connection between two messages, with the code of a stopping node, after which clients resume elsewhere. */
+    void dismiss() {
+        sending.lock();
+        try {
+            if (!ended.get()) {
+                end();
+                connection
+                        .session()
+                        .ifPresent(session -> session.close(WebSocketClosing.STOPPING, PositionCheck.FAILURE));
+            }
+        } finally {
+            sending.unlock();
         }
     }
 

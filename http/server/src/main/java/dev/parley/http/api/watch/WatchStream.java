@@ -1,5 +1,6 @@
 package dev.parley.http.api.watch;
 
+import com.google.common.collect.Comparators;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.poll.EventWriter;
 import dev.parley.http.api.poll.WatchedRange;
@@ -59,12 +60,20 @@ final class WatchStream implements Answer.Stream {
     private final JsonWriter json = new JsonWriter(IDLE_BYTES_MAX);
     private final Watcher watcher;
     private final ResumeCheck check;
+    private final PositionCheck.Deadline deadline;
     private final AtomicBoolean mustCheckClient = new AtomicBoolean();
     private boolean begun;
     private long writtenNanos;
 
     /** @param snapshot comes first; the feed begins behind it */
-    WatchStream(Parts parts, WatchedRange range, WatchFeed feed, Optional<WatchSnapshot> snapshot, ResumeCheck check) {
+    WatchStream(
+            Parts parts,
+            WatchedRange range,
+            WatchFeed feed,
+            Optional<WatchSnapshot> snapshot,
+            ResumeCheck check,
+            PositionCheck.Deadline deadline) {
+        this.deadline = deadline;
         this.check = check;
         this.parts = parts;
         this.range = range;
@@ -108,8 +117,15 @@ final class WatchStream implements Answer.Stream {
             if (hasHungUp()) {
                 return false;
             }
+            Duration untilDeadline = deadline.left();
+            if (!untilDeadline.isPositive()) {
+                json.ascii("event: closing\ndata: ").object();
+                json.name("detail").text(PositionCheck.FAILURE).end().ascii("\n\n");
+                flush(out);
+                throw new Answer.Dismissal();
+            }
             Duration silence = Duration.ofNanos(parts.nanos().getAsLong() - writtenNanos);
-            Duration left = parts.silenceMax().minus(silence);
+            Duration left = Comparators.min(parts.silenceMax().minus(silence), untilDeadline);
             if (left.isPositive()) {
                 boolean checksFirst = check.isPending() && left.compareTo(ResumeCheck.INTERVAL) > 0;
                 watcher.rest(parts.replica(), checksFirst ? ResumeCheck.INTERVAL : left, again);
@@ -191,7 +207,8 @@ final class WatchStream implements Answer.Stream {
             output.closeView();
             if (json.size() > 0) {
                 if (form.isPresent() && json.isWhole()) {
-                    recent.add(form.get(), from, new RecentMessages.Messages(json.toBytes(), feed.readRevision(), step));
+                    recent.add(
+                            form.get(), from, new RecentMessages.Messages(json.toBytes(), feed.readRevision(), step));
                 }
                 flush(out);
             }
@@ -214,7 +231,9 @@ final class WatchStream implements Answer.Stream {
 
     /** While memory is short, a stream sends what it has before its buffer would need any. */
     private boolean isChunkFull(EventOutput output) {
-        return !json.isWhole() || json.size() >= EventOutput.PIECE_BYTES || !output.mayBuffer(json.size() + HeapShare.UNCOUNTED_BYTES / 2);
+        return !json.isWhole()
+                || json.size() >= EventOutput.PIECE_BYTES
+                || !output.mayBuffer(json.size() + HeapShare.UNCOUNTED_BYTES / 2);
     }
 
     private void bookmarkWhenDue(OutputStream out) throws IOException {

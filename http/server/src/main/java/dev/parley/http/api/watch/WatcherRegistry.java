@@ -51,6 +51,10 @@ public final class WatcherRegistry {
         return segments;
     }
 
+    boolean hasWatchers() {
+        return !open.isEmpty() && !isStopping();
+    }
+
     public boolean isStopping() {
         return stopping.getAsBoolean();
     }

@@ -12,6 +12,9 @@
  *
  * <p><b>A watch that waits</b> keeps no decoded revision, and its events are charged to the budget, as {@code EventOutput} explains. In
  * both APIs, watches share large events through {@code SharedMessages}, and wait for memory in {@code StreamMemory}.
+ *
+ * <p><b>"Nothing has changed" is a read.</b> An empty poll ends with a linearizable read. Streams and sockets share the reads of
+ * {@code PositionCheck}, and end if those keep failing.
  */
 @NullMarked
 package dev.parley.http.api.watch;

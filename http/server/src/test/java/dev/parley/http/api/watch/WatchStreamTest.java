@@ -58,7 +58,8 @@ class WatchStreamTest {
                 new WatchedRange(range, List.of()),
                 feed,
                 Optional.empty(),
-                new ResumeCheck(replica, feed, 0));
+                new ResumeCheck(replica, feed, 0),
+                PositionCheck.Deadline.NEVER);
     }
 
     private static String run(WatchStream stream, ByteArrayOutputStream out) throws IOException {
