@@ -36,12 +36,13 @@ class Config {
     if (typeof path === "string") return this.#release({ [path]: value }, options);
     if (!isSection(path))
       throw new TypeError("pass either a path and a value, or an object with a value for each path");
-    return this.#release(path, value);
+    if (value !== undefined && options !== undefined) throw new TypeError("pass all options in one object");
+    return this.#release(path, options ?? value);
   }
 
-  /** @type {api.Config["delete"]} */
+  /** @type {(path: string, options?: api.ChangeOptions & {delete?: readonly string[]}) => Promise<api.Commit>} */
   delete(path, options) {
-    return this.#release({}, { ...options, delete: [path] });
+    return this.#release({}, { ...options, delete: [...new Set([path].concat(options?.delete ?? []))] });
   }
 
   /** @type {(values: api.Values, options?: api.ChangeOptions & {delete?: readonly string[]}) => Promise<api.Commit>} */

@@ -7,6 +7,8 @@ const { childOf, sleep } = require("./signals.js");
 const WATCH_QUIET = 4000;
 const POLL_SPACING = 500;
 const TEXT = "text/plain; charset=utf-8";
+/** Programs may pass objects with members of their own, so a write refuses only those that look like a condition. */
+const UNKNOWN_CONDITION = /^(?!ifRevision$)(if|fence|locks$)/;
 
 /**
  * @import * as api from "../index.js"
@@ -57,6 +59,9 @@ class Keys {
    * @param {Buffer} [body]
    */
   #write(method, key, options, headers, body) {
+    const [unknown] =
+      Object.entries(options).find(([name, set]) => set !== undefined && UNKNOWN_CONDITION.test(name)) ?? [];
+    if (unknown) throw new TypeError(`there is no option ${unknown}; the conditions are ifRevision and lock`);
     const target = locate(key);
     Object.assign(headers, target.headers, writeHeaders(options));
     return this.#cluster.send({ method, path: target.path, headers, body, signal: options.signal });

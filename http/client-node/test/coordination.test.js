@@ -28,6 +28,18 @@ describe("coordination", () => {
     );
   });
 
+  it("no call drops a condition or a deletion", async (t) => {
+    const node = await fakeNode(t, () => ({ body: { revision: 8 } }));
+    const { config, keys } = clientOf(t, [node]);
+    await assert.rejects(keys.put("a", "1", { if_revision: 3 }), /no option if_revision/);
+    await assert.rejects(keys.delete("a", { ifUnchanged: { prefix: "a", since: 3 } }), /no option ifUnchanged/);
+    await assert.rejects(config.setClusterWide({ a: 1 }, { comment: "why" }, { ifRevision: 3 }), /one object/);
+    await config.setClusterWide({ a: 1 }, undefined, { ifRevision: 3 });
+    await config.delete("a", { delete: ["b"] });
+    assert.equal(node.requests[0].headers["if-match"], '"3"');
+    assert.equal(String(node.requests[1].body), '{"changes":[{"path":"a","delete":true},{"path":"b","delete":true}]}');
+  });
+
   it("a failed change says who objected, and whether it happened", async (t) => {
     const vetoed = problem(422, "rejected");
     vetoed.body.errors = [{ field: "a", rule: "n2: too large" }];

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +39,7 @@ public final class ClusterConfig {
     private static final String ENTRIES = "/v1/config/";
 
     private final Nodes nodes;
-    private final UnaryOperator<ClientRequest> headers;
+    private final OptionalLong requiredRevision;
     private final FenceSet fences;
     private final Map<String, Long> unchangedSince;
     private final boolean waitsForAll;
@@ -48,18 +48,18 @@ public final class ClusterConfig {
     private final ObjectNode fields;
 
     ClusterConfig(Nodes nodes) {
-        this(nodes, UnaryOperator.identity(), FenceSet.NONE, Map.of(), false, NodeReply.JSON.createObjectNode());
+        this(nodes, OptionalLong.empty(), FenceSet.NONE, Map.of(), false, NodeReply.JSON.createObjectNode());
     }
 
     private ClusterConfig(
             Nodes nodes,
-            UnaryOperator<ClientRequest> headers,
+            OptionalLong requiredRevision,
             FenceSet fences,
             Map<String, Long> unchangedSince,
             boolean waitsForAll,
             ObjectNode fields) {
         this.nodes = nodes;
-        this.headers = headers;
+        this.requiredRevision = requiredRevision;
         this.fences = fences;
         this.unchangedSince = unchangedSince;
         this.waitsForAll = waitsForAll;
@@ -70,10 +70,14 @@ public final class ClusterConfig {
      * Returns a view whose change of one path is refused with {@code precondition-failed} unless the entry has this revision.
      *
      * @param revision 0 if the entry must not exist
+     * @throws IllegalStateException if this view already requires another revision, because both cannot hold
      */
     public ClusterConfig ifRevision(long revision) {
-        UnaryOperator<ClientRequest> more = request -> headers.apply(request).ifRevision(revision);
-        return new ClusterConfig(nodes, more, fences, unchangedSince, waitsForAll, fields);
+        if (requiredRevision.orElse(revision) != revision) {
+            throw new IllegalStateException("this view already requires revision " + requiredRevision.getAsLong()
+                    + "; call ifRevision on a view without that condition");
+        }
+        return new ClusterConfig(nodes, OptionalLong.of(revision), fences, unchangedSince, waitsForAll, fields);
     }
 
     /**
@@ -88,7 +92,7 @@ public final class ClusterConfig {
         ObjectNode more = fields.deepCopy();
         ArrayNode all = more.putObject("unchanged").put("since", oldest).putArray("prefixes");
         revisions.keySet().forEach(all::add);
-        return new ClusterConfig(nodes, headers, fences, revisions, waitsForAll, more);
+        return new ClusterConfig(nodes, requiredRevision, fences, revisions, waitsForAll, more);
     }
 
     /**
@@ -96,18 +100,18 @@ public final class ClusterConfig {
      * locks remain, and an earlier fence of the same lock is replaced.
      */
     public ClusterConfig fencedBy(HeldLock lock) {
-        return new ClusterConfig(nodes, headers, fences.with(lock), unchangedSince, waitsForAll, fields);
+        return new ClusterConfig(nodes, requiredRevision, fences.with(lock), unchangedSince, waitsForAll, fields);
     }
 
     /** Returns a view whose changes wait a few seconds for all nodes to apply them, and name the others in {@link Commit#pending}. */
     public ClusterConfig waitingForAll() {
-        return new ClusterConfig(nodes, headers, fences, unchangedSince, true, fields);
+        return new ClusterConfig(nodes, requiredRevision, fences, unchangedSince, true, fields);
     }
 
     /** Returns a view whose changes have this comment in the history. */
     public ClusterConfig withComment(String comment) {
         ObjectNode more = fields.deepCopy().put("comment", comment);
-        return new ClusterConfig(nodes, headers, fences, unchangedSince, waitsForAll, more);
+        return new ClusterConfig(nodes, requiredRevision, fences, unchangedSince, waitsForAll, more);
     }
 
     /**
@@ -145,7 +149,7 @@ public final class ClusterConfig {
         values.forEach((path, value) -> changes.addObject().put("path", path).set("value", toJson(path, value)));
         deletions.forEach(path -> changes.addObject().put("path", path).put("delete", true));
         ClientRequest request = ClientRequest.post("/v1/config-releases", release);
-        if (changes.size() > 1 && headers.apply(request).isConditional()) {
+        if (changes.size() > 1 && requiredRevision.isPresent()) {
             throw new IllegalArgumentException("ifRevision applies to one path; use ifUnchanged for several");
         }
         return commit(request);
@@ -173,7 +177,8 @@ public final class ClusterConfig {
     }
 
     private Commit commit(ClientRequest request) {
-        ClientRequest conditional = fences.addTo(headers.apply(request));
+        ClientRequest conditional =
+                fences.addTo(requiredRevision.isPresent() ? request.ifRevision(requiredRevision.getAsLong()) : request);
         NodeReply reply = nodes.send(waitsForAll ? conditional.withParameter("applied=all") : conditional);
         List<String> pending = new ArrayList<>();
         List<String> warnings = new ArrayList<>();

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -57,7 +58,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
 
     private volatile @Nullable Applied<T> applied;
     private volatile boolean closed;
-    private volatile Predicate<? super T> healthCheck = value -> true;
+    private final List<Predicate<? super T>> healthChecks = new CopyOnWriteArrayList<>();
 
     /** The version that the callback is being given, or else the one in use. */
     private volatile @Nullable ConfigVersion inUse;
@@ -155,14 +156,14 @@ public final class ConfigBinding<T> implements AutoCloseable {
     }
 
     /**
-     * Sets a check that runs every two seconds while the binding has a value of an unfinished roll-out. A stage cannot end while the check
-     * fails or hangs, and three failures in a row {@linkplain #reject reject} the value.
+     * Adds a check that runs every two seconds while the binding has a value of an unfinished roll-out. A stage cannot end while the check
+     * fails or hangs, and three failures in a row {@linkplain #reject reject} the value. Earlier checks remain, and all must pass.
      *
      * @param check gets the current value on a thread of the binding; it fails by returning false or by throwing
      * @return this binding
      */
     public ConfigBinding<T> withHealthCheck(Predicate<? super T> check) {
-        healthCheck = Objects.requireNonNull(check);
+        healthChecks.add(Objects.requireNonNull(check));
         return this;
     }
 
@@ -592,7 +593,9 @@ public final class ConfigBinding<T> implements AutoCloseable {
 
     private Optional<String> healthFailure(T value) {
         try {
-            return healthCheck.test(value) ? Optional.empty() : Optional.of("the health check failed");
+            return healthChecks.stream().allMatch(check -> check.test(value))
+                    ? Optional.empty()
+                    : Optional.of("the health check failed");
         } catch (RuntimeException | Error failure) {
             return Optional.of(reasons.of(failure));
         }

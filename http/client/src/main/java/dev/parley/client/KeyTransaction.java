@@ -1,12 +1,14 @@
 package dev.parley.client;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Several operations in one revision, all or none.
  *
  * <pre>{@code
  * KeyTransaction.when(Check.absent("orders/7"))
+ *         .and(Check.value("shop/state", "open"))
  *         .then(KeyOperation.put("orders/7", "new"), KeyOperation.put("orders/newest", "7"))
  *         .otherwise(KeyOperation.get("orders/7"));
  * }</pre>
@@ -23,7 +25,10 @@ public record KeyTransaction(List<Check> checks, List<KeyOperation> success, Lis
         failure = List.copyOf(failure);
     }
 
-    /** A transaction that depends on these checks and does nothing yet. */
+    /**
+     * Begins a transaction that depends on these checks. Add further checks with {@link #and}: this method is static, so calling it on a
+     * transaction begins an unrelated one.
+     */
     public static KeyTransaction when(Check... checks) {
         return new KeyTransaction(List.of(checks), List.of(), List.of());
     }
@@ -33,13 +38,22 @@ public record KeyTransaction(List<Check> checks, List<KeyOperation> success, Lis
         return when().then(operations);
     }
 
-    /** The same with these operations for the case that all checks hold. */
-    public KeyTransaction then(KeyOperation... operations) {
-        return new KeyTransaction(checks, List.of(operations), failure);
+    /** Returns this transaction with further checks, which must hold as well as the earlier ones. */
+    public KeyTransaction and(Check... more) {
+        return new KeyTransaction(append(checks, more), success, failure);
     }
 
-    /** The same with these operations for the case that a check does not hold. */
+    /** Returns this transaction with further operations for the case that all checks hold. They run after the earlier ones. */
+    public KeyTransaction then(KeyOperation... operations) {
+        return new KeyTransaction(checks, append(success, operations), failure);
+    }
+
+    /** Returns this transaction with further operations for the case that a check fails. They run after the earlier ones. */
     public KeyTransaction otherwise(KeyOperation... operations) {
-        return new KeyTransaction(checks, success, List.of(operations));
+        return new KeyTransaction(checks, success, append(failure, operations));
+    }
+
+    private static <T> List<T> append(List<T> earlier, T[] more) {
+        return Stream.concat(earlier.stream(), Stream.of(more)).toList();
     }
 }

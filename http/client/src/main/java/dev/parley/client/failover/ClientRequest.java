@@ -60,10 +60,6 @@ public record ClientRequest(String method, String target, Map<String, String> he
         return revision == 0 ? with("If-None-Match", "*") : with("If-Match", "\"" + revision + "\"");
     }
 
-    public boolean isConditional() {
-        return headers.containsKey("If-Match") || headers.containsKey("If-None-Match");
-    }
-
     public ClientRequest without(String header) {
         Map<String, String> fewer = new TreeMap<>(headers);
         fewer.remove(header);

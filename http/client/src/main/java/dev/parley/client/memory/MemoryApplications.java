@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URLDecoder;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +83,10 @@ final class MemoryApplications {
                 String prefix = owner + "/" + profile + "/";
                 ObjectNode layer = MemoryResponse.object().put("prefix", prefix);
                 ObjectNode values = layer.putObject("entries");
-                entries.select(layer)
+                // As on a node, the entry that was changed last wins between db/pool and db.pool.
+                entries.select(layer).stream()
+                        .sorted(Comparator.comparingLong(
+                                entry -> entry.path("mod_revision").asLong()))
                         .forEach(entry -> values.set(
                                 entry.path("path").asText().substring(prefix.length()), entry.path("value")));
                 if (owner.equals(SHARED) || !values.isEmpty()) {

@@ -197,6 +197,40 @@ abstract class ClientCallsContract {
     }
 
     @Test
+    void aSecondRevisionDoesNotReplaceTheFirst() {
+        ClusterConfig absent = client().config().ifRevision(0).withComment("why");
+        assertThrows(IllegalStateException.class, () -> absent.ifRevision(7));
+        absent.ifRevision(0).setClusterWide("k", 1);
+    }
+
+    @Test
+    void aTransactionKeepsTheChecksAndOperationsOfAllCalls() {
+        KeyClient keys = client().keys();
+        KeyTransaction transfer = KeyTransaction.when(Check.absent("t/debit"))
+                .then(KeyOperation.put("t/debit", "5"))
+                .otherwise(KeyOperation.delete("t/debit"))
+                .and(Check.absent("closed"))
+                .then(KeyOperation.put("t/credit", "5"))
+                .otherwise(KeyOperation.delete("t/credit"));
+        keys.commit(transfer);
+        assertEquals(2, keys.stream(Keys.withPrefix("t/")).count());
+        keys.commit(transfer);
+        assertEquals(0, keys.stream(Keys.withPrefix("t/")).count(), "the first check fails");
+        keys.put("closed", "yes");
+        keys.commit(transfer);
+        assertEquals(0, keys.stream(Keys.withPrefix("t/")).count(), "the second check fails");
+    }
+
+    @Test
+    void ofTwoEntriesWithOneNameTheNewerIsBound() {
+        ParleyClient parley = client();
+        parley.config().setClusterWide("orders/prod/db/size", 1);
+        parley.config().setClusterWide("orders/prod/db.size", 2);
+        assertEquals(
+                2, parley.app("orders", "prod").bind("db/size", Integer.class).get());
+    }
+
+    @Test
     void bindingsMergeTheLayersAndFollowThem() {
         ParleyClient parley = client();
         parley.config()

@@ -410,7 +410,9 @@ class JavaAppClientTest {
         String name = "late-" + byPath;
         put(name + "/prod/db/max-size", "20");
         var healthy = new AtomicBoolean(true);
-        try (var pool = bindCanary(name, byPath, cache).withHealthCheck(value -> healthy.get())) {
+        try (var pool = bindCanary(name, byPath, cache)
+                .withHealthCheck(value -> healthy.get())
+                .withHealthCheck(value -> true)) {
             assertFalse(pool.reject("there is no roll-out"));
             String first = rollOut(name + "/prod/db/max-size", "90");
             awaitField(first, "/reports/0/status", "applied");
