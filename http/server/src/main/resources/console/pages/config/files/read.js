@@ -4,6 +4,7 @@ import { Decimal, parseJson, toJson } from '../../../lib/json.js';
 import { BASE, isName, isProfile, layerOf, SHARED } from '../stored.js';
 import { otherFormat } from './apparent.js';
 import { DEPTH_MAX, FileFault, TOO_DEEP, unsupported } from './faults.js';
+import { explainInvisible } from './invisible.js';
 import { areMapKeys, bySetting, flatten, nameOf, pathsAbove, settingOf } from './paths.js';
 import { readProperties } from './properties.js';
 
@@ -36,7 +37,8 @@ export async function readFile(name, bytes, { to = null, profiles = [] }) {
   if (text.split('\n', LINES_MAX + 2).length > LINES_MAX + 1) throw new FileFault(null, `The file has more than ${LINES_MAX} lines`);
   const warnings = [];
   const warn = (line, sentence) => warnings.push(line ? `Line ${line}: ${sentence}` : sentence);
-  const parsed = other ? await readMisnamed(text, format, other, warn) : await READERS.get(format)(text, warn);
+  const parse = async (source, report = () => {}) => (other ? readMisnamed(source, format, other, report) : READERS.get(format)(source, report));
+  const parsed = await parse(text, warn).catch(async (fault) => { throw await explainInvisible(fault, text, parse); });
   const documents = parsed.map(({ line, value }) => documentOf(line, value, !isJson, warn));
 
   const placement = to === null ? byFileName(stem, profiles, warn) : belowPrefix(to, warn);

@@ -61,7 +61,11 @@ final class YamlSettings {
     }
 
     static Map<String, List<String>> parse(String yaml, String source) {
-        return new YamlSettings(source, yaml).parse();
+        try {
+            return new YamlSettings(source, yaml).parse();
+        } catch (ConfigException malformed) {
+            throw InvisibleCharacters.explain(malformed, yaml, variant -> new YamlSettings(source, variant).parse());
+        }
     }
 
     private Map<String, List<String>> parse() {

@@ -2,6 +2,7 @@ package dev.parley.http.cli.config.files.format;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.node.config.ConfigException;
+import dev.parley.http.node.config.InvisibleCharacters;
 import dev.parley.http.node.config.TextFile;
 import dev.parley.http.plan.FileValue;
 import dev.parley.store.data.TextEncoding;
@@ -111,6 +112,17 @@ public enum FileFormat {
         if (this == PROPERTIES && text.strip().equals("[]")) {
             return List.of();
         }
+        try {
+            return parseDecoded(text, expandsVariables, other, diagnostics);
+        } catch (ConfigException malformed) {
+            var silent = new Diagnostics(diagnostics.file(), unused -> {});
+            throw InvisibleCharacters.explain(
+                    malformed, text, variant -> parseDecoded(variant, expandsVariables, other, silent));
+        }
+    }
+
+    private List<ObjectNode> parseDecoded(
+            String text, boolean expandsVariables, Optional<ApparentFormat> other, Diagnostics diagnostics) {
         if (other.isEmpty()) {
             return parse(text, expandsVariables, diagnostics);
         }
