@@ -33,6 +33,13 @@ record ConfigLine(String name, JsonNode value, Property.Source source) {
         return name.startsWith("[0]", list.length()) ? Optional.of(list) : Optional.empty();
     }
 
+    /** @param group strongest layer first */
+    static List<ConfigLine> ofStrongestLayer(List<ConfigLine> group) {
+        return group.stream()
+                .takeWhile(line -> line.rank() == group.getFirst().rank())
+                .toList();
+    }
+
     /** Groups the lines that a reader takes for one name. Each group begins with the lines of its strongest layer. */
     static Map<String, List<ConfigLine>> group(List<ConfigLine> lines, UnaryOperator<String> normalForm) {
         Map<String, List<ConfigLine>> groups = new LinkedHashMap<>();

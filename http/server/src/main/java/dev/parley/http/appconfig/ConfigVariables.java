@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.regex.Pattern;
@@ -15,7 +16,7 @@ import java.util.regex.Pattern;
 /**
  * An application's configuration as environment variables. Every name is delivered in capitals, and of the names that become one variable,
  * such as {@code db.pool} and {@code DB_POOL}, the strongest layer's wins. A top-level key that already is the name of a variable, such as
- * {@code http_proxy}, is delivered under that name too.
+ * {@code http_proxy}, is delivered under that name too. Within one layer, {@link VariableRivals} decides.
  */
 public final class ConfigVariables {
     /** Linux starts no program with a longer variable, counting its name, the equals sign and a final NUL. */
@@ -27,17 +28,21 @@ public final class ConfigVariables {
 
     private final List<Scalar> variables = new ArrayList<>();
     private final List<Clash> clashes = new ArrayList<>();
+    private final VariableRivals rivals;
 
-    ConfigVariables(List<ConfigLine> lines) {
+    ConfigVariables(List<Property> definitions, List<ConfigLine> lines) {
         Map<String, List<ConfigLine>> spellings = ConfigLine.group(lines, Spellings::variable);
-        dropReplacedLists(new TreeMap<>(spellings));
+        var sorted = new TreeMap<>(spellings);
+        dropReplacedLists(sorted);
+        rivals = new VariableRivals(definitions, sorted);
+        clashes.addAll(rivals.clashes());
         spellings.values().removeIf(List::isEmpty);
         spellings.forEach(this::add);
     }
 
     /** @throws UnrepresentableConfig if the lists have too many elements */
     public static ConfigVariables of(MergedConfig config) {
-        return new ConfigVariables(config.lines());
+        return new ConfigVariables(config.definitions(), config.lines());
     }
 
     /** A layer that overrides the first element of a list replaces the whole list, so that a shorter list inherits no tail. */
@@ -52,12 +57,9 @@ public final class ConfigVariables {
                                 BinaryOperator.maxBy(Comparator.comparingInt(ConfigLine::rank)))));
             }
         }
-        replacements.forEach((list, replacement) -> spellings
-                .subMap(list + "_0", list + "_" + (char) ('9' + 1))
-                .forEach((variable, group) -> {
-                    boolean isElement =
-                            INDEX.matcher(variable.substring(list.length())).lookingAt();
-                    while (isElement && !group.isEmpty() && group.getLast().rank() < replacement.rank()) {
+        replacements.forEach(
+                (list, replacement) -> elementsOf(list, spellings).values().forEach(group -> {
+                    while (!group.isEmpty() && group.getLast().rank() < replacement.rank()) {
                         clashes.add(new Clash(
                                 Clash.Kind.VARIABLE,
                                 replacement.source(),
@@ -66,19 +68,18 @@ public final class ConfigVariables {
                 }));
     }
 
+    /** The variables such as {@code HOSTS_0} and {@code HOSTS_1_PORT}, for the list {@code HOSTS}. */
+    static <T> Map<String, T> elementsOf(String list, NavigableMap<String, T> variables) {
+        return Maps.filterKeys(
+                variables.subMap(list + "_0", list + "_" + (char) ('9' + 1)),
+                variable -> INDEX.matcher(variable.substring(list.length())).lookingAt());
+    }
+
     private void add(String capitals, List<ConfigLine> spellings) {
         int rank = spellings.getFirst().rank();
-        List<ConfigLine> strongest =
-                spellings.stream().filter(line -> line.rank() == rank).toList();
         // Lines are sorted by name, so a name in capitals precedes those that differ from it only in case.
-        ConfigLine winner = strongest.getFirst();
+        ConfigLine winner = spellings.getFirst();
         variables.add(winner.named(capitals));
-        if (!strongest.stream().allMatch(line -> isVariableName(line.name()))) {
-            // No rule orders the names of one layer. Other values stay as duplicates, which LineForms refuses.
-            strongest.stream()
-                    .filter(line -> !line.hasValueOf(winner))
-                    .forEach(line -> variables.add(line.named(capitals)));
-        }
         for (ConfigLine line : spellings) {
             boolean keepsName = !line.name().equals(capitals) && isVariableName(line.name());
             if (keepsName) {
@@ -103,7 +104,7 @@ public final class ConfigVariables {
         return isVariableName(name) && !LOWER_CASE_WORD.matcher(name).matches();
     }
 
-    /** @throws UnrepresentableConfig if one layer gives a variable two values, or if a value contains NUL */
+    /** @throws UnrepresentableConfig if a value contains NUL */
     public Map<String, String> environment() {
         return LineForms.variables(variables, name -> name);
     }
@@ -134,6 +135,10 @@ public final class ConfigVariables {
             throw new UnrepresentableConfig("The variable " + name + " is larger than 128 KiB; use --file.", true);
         }
         return bytes;
+    }
+
+    Set<Precedence> precedences() {
+        return rivals.precedences();
     }
 
     List<Clash> clashes() {

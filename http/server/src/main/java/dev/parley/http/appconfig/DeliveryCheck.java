@@ -27,7 +27,7 @@ public record DeliveryCheck(List<String> problems, List<String> warnings) {
         try {
             List<ConfigLine> lines = config.lines();
             var properties = new RelaxedProperties(lines);
-            var variables = new ConfigVariables(lines);
+            var variables = new ConfigVariables(config.definitions(), lines);
             clashes.addAll(properties.clashes());
             clashes.addAll(variables.clashes());
             requirePassable(variables.environment());

@@ -170,6 +170,16 @@ public final class MergedConfig {
         return dependsOnEntryOrder;
     }
 
+    /** The full paths of the entries whose order within their layer may {@linkplain VariableRivals decide a variable}. */
+    public Set<String> rivalPaths() {
+        return definitions.stream()
+                .collect(Collectors.groupingBy(property -> property.source().rank()))
+                .values()
+                .stream()
+                .flatMap(layer -> VariableRivals.pathsAmong(layer).stream())
+                .collect(Collectors.toSet());
+    }
+
     /**
      * Whether a release below format level 10 may render another body from the same layers. Names that share a variable do not count, because
      * those releases refuse to render them.
@@ -220,9 +230,13 @@ public final class MergedConfig {
 
     /** The {@link #scalars} with their sources. */
     List<ConfigLine> lines() {
-        List<ConfigLine> lines = new ArrayList<>(byName.size());
+        return linesOf(byName.values());
+    }
+
+    static List<ConfigLine> linesOf(Collection<Property> properties) {
+        List<ConfigLine> lines = new ArrayList<>(properties.size());
         ExpansionBudget elements = new ExpansionBudget();
-        for (Property property : byName.values()) {
+        for (Property property : properties) {
             spellOut(property.name(), JsonReader.stored(property.json()), property.source(), elements, lines);
         }
         return lines;

@@ -4,6 +4,7 @@ import dev.parley.store.config.Spellings;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Decides whether two dotted names are spellings of one setting.
@@ -31,13 +32,20 @@ public final class SettingNames {
     /** A variable turns any other character, such as a plus sign or an umlaut, into an underscore. */
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_.\\[\\]-]+");
 
+    private static final Pattern REFERENCE = Pattern.compile("\\$\\{([^{}:]++)[:}]");
+
     private SettingNames() {}
+
+    /** The names that a value refers to as {@code ${name}} or {@code ${name:default}}. */
+    public static Stream<String> referencesIn(String text) {
+        return REFERENCE.matcher(text).results().map(reference -> reference.group(1));
+    }
 
     public static boolean areSpellings(String one, String other) {
         return one.equals(other) || isVariableFor(one, other) || isVariableFor(other, one) || haveSameWords(one, other);
     }
 
-    /** Whether two spellings reach a program only as one variable, so that it cannot start if their values differ. */
+    /** Whether two spellings reach a program only as one variable, so that it gets only one of their values. */
     public static boolean mustAgree(String one, String other) {
         return Spellings.variable(one).equals(Spellings.variable(other))
                 && !(ConfigVariables.isVariableName(one) && ConfigVariables.isVariableName(other));

@@ -5,6 +5,7 @@ import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.MergedConfig;
+import dev.parley.http.appconfig.Precedence;
 import dev.parley.http.appconfig.Property;
 import dev.parley.http.appconfig.PropertyNames;
 import dev.parley.http.appconfig.UnrepresentableConfig;
@@ -18,6 +19,7 @@ import dev.parley.store.data.LayerPath;
 import dev.parley.store.data.MapView;
 import dev.parley.store.view.ConfigEntry;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +29,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 
 /**
  * Works out which merged values a change alters for a list of layers. Only entries with a related name can hide a changed entry or be hidden
@@ -113,9 +116,17 @@ final class ChangedValues {
                             .toBytes()
                             .unsafeArray());
         };
+        // Writing an overridden spelling again changes its variable, even if the entry keeps its value.
+        Set<Precedence> earlier = Precedence.ofVariablesIn(before);
+        Set<Property.Source> overtaking = Precedence.ofVariablesIn(after).stream()
+                .filter(precedence -> !earlier.contains(precedence))
+                .map(Precedence::winner)
+                .collect(Collectors.toSet());
         for (Property property : after.properties()) {
             Property replaced = former.remove(property.name());
-            if (replaced == null || !replaced.json().equals(property.json())) {
+            if (replaced == null
+                    || !replaced.json().equals(property.json())
+                    || overtaking.contains(property.source())) {
                 add.accept(property, property.json());
             }
         }
@@ -129,7 +140,9 @@ final class ChangedValues {
 
     private ConfigLayer changed(String layer) {
         Map<String, Bytes> entries = new LinkedHashMap<>(related(layer));
-        for (ConfigChange change : changesByLayer.getOrDefault(layer, List.of())) {
+        List<ConfigChange> byPath = new ArrayList<>(changesByLayer.getOrDefault(layer, List.of()));
+        byPath.sort(Comparator.comparing(ConfigChange::path));
+        for (ConfigChange change : byPath) {
             String entry = entry(layer, change.path());
             entries.remove(entry);
             change.json().ifPresent(json -> entries.put(entry, json));

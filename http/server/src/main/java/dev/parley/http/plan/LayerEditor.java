@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Changes the values of one layer by name. A stored value keeps its spelling and its place, and all spellings of a name get the same
- * value, because a program cannot start if one layer gives a variable two values.
+ * value, because programs would otherwise get different values from different forms.
  */
 public final class LayerEditor {
     /** One scalar of a stored list. @param pointer leads from the list to the scalar */

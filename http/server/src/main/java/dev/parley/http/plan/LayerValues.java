@@ -64,7 +64,7 @@ final class LayerValues {
 
     /** With {@code db.url=${DB_URL}}, Spring takes one spelling's value from the other, which must therefore keep its own. */
     static boolean refersTo(String text, String name) {
-        return text.contains("${" + name + "}") || text.contains("${" + name + ":");
+        return SettingNames.referencesIn(text).anyMatch(name::equals);
     }
 
     private boolean allAgree(Set<String> spellings) {
@@ -74,7 +74,7 @@ final class LayerValues {
 
     /**
      * Sealing a secret twice gives two texts, and comparing their contents would let a writer test guesses. Such texts therefore count as
-     * equal only where no program could start otherwise.
+     * equal only where both become one variable.
      */
     boolean agree(String one, String other) {
         boolean ignoresSecrets = SettingNames.mustAgree(one, other);

@@ -162,12 +162,12 @@ public final class ResultChecks {
                                 PlanWarning.Type.OTHER_SPELLING,
                                 otherSpellings,
                                 list -> "another spelling of a changed name keeps its old value in " + list
-                                        + ", so programs may read either value or fail to start"),
+                                        + ", so programs may read either value"),
                         PlanWarning.about(
                                 PlanWarning.Type.OTHER_SPELLING,
                                 contradictions,
                                 list -> "the change gives different values to the spellings of one name in " + list
-                                        + ", so programs may read either value or fail to start"),
+                                        + ", so programs may read either value"),
                         PlanWarning.about(
                                 PlanWarning.Type.OTHER_SPELLING,
                                 lookAlikes,

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Finds edits that would give one environment variable two values within a layer, after which no program that reads variables could start.
+ * Finds edits that would give one environment variable two values within a layer, of which a program would get only one.
  * Edits are the new values of entries by relative path, and a missing node stands for a deletion.
  */
 public final class SpellingConflicts {

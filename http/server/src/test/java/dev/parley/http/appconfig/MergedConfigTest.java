@@ -122,14 +122,25 @@ class MergedConfigTest {
                 render(ProgramForm.ENV, merged));
     }
 
-    @Test
-    void namesOfOneLayerThatWouldShareAVariableAreRefusedWithTheirPaths() {
-        assertEquals(
-                "app/0/DB_POOL and app/0/db/pool would both be named DB_POOL in this format. Rename one of them.",
-                assertThrows(
-                                UnrepresentableConfig.class,
-                                () -> ProgramForm.ENV.render(merge("{'db/pool':1,'DB_POOL':2}")))
-                        .sentence());
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        {'db/pool':1,'DB_POOL':2}                     | DB_POOL='2'
+        {'DB_POOL':2,'db':{'pool':1}}                 | DB_POOL='1'
+        {'db':{'a.b':1,'a-b':2}}                      | DB_A_B='2'
+        {'db_pool':1,'db/pool':2}                     | DB_POOL='2' db_pool='2'
+        {'db/pool':1,'DB_POOL':2};{'db-pool':3}       | DB_POOL='3'
+        {'DB_URL':'a','db/url':'${DB_URL}'}           | DB_URL='a'
+        {'db-url':'a','db/url':'${X:${DB_URL:-b}}/c'} | DB_URL='a'
+        {'db/url':'a','DB_URL':'${db.url}'}           | DB_URL='a'
+        {'DB_URL':'a','db/url':'${DB_URL_2}'}         | DB_URL='${DB_URL_2}'
+        {'DB_URL':'${db.url}','db/url':'${DB_URL}'}   | DB_URL='${DB_URL}'
+        {'H_0':1,'H_1':2,'h':[3]}                     | H_0='3'
+        {'H_0':1,'h':[3],'H_1':2}                     | H_0='3' H_1='2'
+        {'H_0':1,'H_1':2,'h':[1]}                     | H_0='1' H_1='2'
+        {'h':[1,2],'H_0':3}                           | H_0='3' H_1='2'
+        """)
+    void withinALayerTheLaterSpellingSetsTheVariableUnlessItRefersToTheOther(String layers, String lines) {
+        assertEquals(lines.replace(' ', '\n') + "\n", render(ProgramForm.ENV, merge(layers)));
     }
 
     @Test

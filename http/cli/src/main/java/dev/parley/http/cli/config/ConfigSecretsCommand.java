@@ -16,6 +16,7 @@ import dev.parley.http.cli.shared.terminal.FreeText;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.LayerPath;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -217,9 +218,12 @@ public final class ConfigSecretsCommand extends AskingCommand {
                 this, change.send(change.url() + UNANIMOUS, url -> post(url, change.body(release, comment))));
     }
 
+    /** Oldest first, so that resealing one entry after another keeps the order of their changes. */
     private static List<JsonNode> outdated(JsonNode secrets) {
         return secrets.valueStream()
                 .filter(secret -> !secret.path("state").asText().equals("current"))
+                .sorted(Comparator.comparingLong(
+                        secret -> secret.path("mod_revision").asLong()))
                 .toList();
     }
 
@@ -243,6 +247,12 @@ public final class ConfigSecretsCommand extends AskingCommand {
         Sealing.overlapping(entries, entry).ifPresent(other -> {
             throw new CommandFailure(ExitCode.FAILED, layer + other + " defines the same name; remove one of the two");
         });
+        if (Sealing.sharesVariable(entries, entry)) {
+            terminal.err()
+                    .println(
+                            "warning: " + path
+                                    + " becomes the same environment variable as another entry, and resealing counts as a change; check the value of that variable");
+        }
         return Optional.of(SealedText.replace(
                 Bytes.utf8(entries.path(entry).toString()),
                 text -> Sealing.reseal(this, layer, text).json().path("sealed").asText()));

@@ -3,6 +3,8 @@ package dev.parley.http.cli.config;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import dev.parley.coordination.secret.SealedText;
+import dev.parley.http.appconfig.Ambiguities;
+import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.Scalar;
 import dev.parley.http.appconfig.SpellingIndex;
@@ -15,6 +17,7 @@ import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.store.data.Bytes;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** What {@code config seal} and {@code config set --secret} share: reading a secret, and having a node seal it. */
 final class Sealing {
@@ -66,6 +69,13 @@ final class Sealing {
     static JsonNode entries(AskingCommand command, String layer) {
         return command.get("/v1/config?relative=true&prefix=" + Endpoint.encode(layer))
                 .json();
+    }
+
+    /** Whether another entry gives a variable of this entry another value, as {@code keys/a.b} can for {@code keys/a-b}. */
+    static boolean sharesVariable(JsonNode entries, String entry) {
+        Map<String, JsonNode> values =
+                entries.propertyStream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        return Ambiguities.hasRival(new ConfigLayer("", Map.of()).with(values), entry);
     }
 
     /** Finds another entry that defines a name of this entry, as {@code db.password} does for {@code db/password}. */

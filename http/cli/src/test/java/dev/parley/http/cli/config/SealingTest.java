@@ -1,6 +1,7 @@
 package dev.parley.http.cli.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -17,5 +18,7 @@ final class SealingTest {
         assertTrue(Sealing.overlapping(entries, "shop-1-12").isEmpty());
         assertTrue(Sealing.overlapping(entries, "GMT+1").isEmpty());
         assertEquals("db", Sealing.overlapping(entries, "db.key").orElseThrow());
+        assertTrue(Sealing.sharesVariable(entries, "GMT+1"));
+        assertFalse(Sealing.sharesVariable(entries, "shop-1-12"));
     }
 }

@@ -50,7 +50,8 @@ final class FormsPropertyTest {
             String path = pick(KEYS) + (random.nextInt(4) > 0 ? pick(SEPARATORS) + pick(KEYS) : "");
             if (entries.keySet().stream()
                     .noneMatch(other -> other.startsWith(path + "/") || path.startsWith(other + "/"))) {
-                entries.put(path, Bytes.utf8(pick(VALUES).formatted(random.nextInt(1_000))));
+                String value = random.nextInt(200) == 0 ? "\"\\u0000\"" : pick(VALUES);
+                entries.put(path, Bytes.utf8(value.formatted(random.nextInt(1_000))));
             }
         }
         return new ConfigLayer("app/" + rank + "/", entries);

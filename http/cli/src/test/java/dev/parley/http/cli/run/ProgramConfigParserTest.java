@@ -75,8 +75,7 @@ final class ProgramConfigParserTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-                                   | {"a-b":"secret","a_b":"second"} | would both be named A_B
-        --reload x --check x       | {"a-b":"secret","a_b":"second"} | would both be named A_B
+        --reload x --check x       | {"a":"secret\\u0000"}           | NUL
                                    | {"a":"secret\\u0000"}           | NUL
                                    | {"a":"secret\\u20ac"}           | encoding ISO-8859-1
         --file a.conf              | {"nginx/a;b":"secret"}          | not the name of an nginx directive
@@ -89,6 +88,14 @@ final class ProgramConfigParserTest {
                 .orElseThrow();
 
         assertTrue(problem.contains(expected) && !problem.contains("secret"), problem);
+    }
+
+    @Test
+    void theOrderOfALayerDecidesBetweenTwoSpellings() {
+        ProgramConfig config = parse("", "{}", "{\"db/pool\":1,\"DB_POOL\":2}");
+
+        assertEquals(Map.of("DB_POOL", "2"), config.input().variables());
+        assertFalse(config.looksLike(parse("", "{}", "{\"DB_POOL\":2,\"db/pool\":1}")));
     }
 
     @Test
@@ -138,11 +145,11 @@ final class ProgramConfigParserTest {
 
     @Test
     void aProgramThatReadsItselfNeedsNoVariables() {
-        ProgramConfig config = parse("--reload x", "{}", "{\"a-b\":1,\"a_b\":2}");
+        ProgramConfig config = parse("--reload x", "{}", "{\"a\":\"\\u0000\",\"b\":2}");
 
         assertEquals(Optional.empty(), config.input().problem());
         assertEquals(1, config.input().warnings().size());
-        assertFalse(config.looksLike(parse("--reload x", "{}", "{\"a-b\":1,\"a_b\":3}")));
+        assertFalse(config.looksLike(parse("--reload x", "{}", "{\"a\":\"\\u0000\",\"b\":3}")));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.parley.http.api.config;
 
+import dev.parley.http.api.read.ClientReplica;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.MergedConfig;
@@ -8,13 +9,17 @@ import dev.parley.http.message.ProblemType;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.MapView;
 import dev.parley.store.view.ConfigEntry;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongConsumer;
 
 /** Reads prefixes of the configuration from one snapshot, up to a limit on their total size. */
@@ -30,8 +35,11 @@ final class LayerReader {
     /** Names are limited separately, so a merge stops growing at about this size. */
     private static final int HEAP_BYTES_MAX = 48 << 20;
 
-    /** @param layers those that have entries, weakest first */
-    record Merged(List<ConfigLayer> layers, MergedConfig config) {
+    /**
+     * @param layers those that have entries, weakest first
+     * @param rivals as {@link MergedConfig#rivalPaths}
+     */
+    record Merged(List<ConfigLayer> layers, MergedConfig config, Set<String> rivals) {
         /** An estimate. The members of an object repeat its name, so the names can be much larger than what is stored. */
         long heapBytes() {
             long stored = layers.stream()
@@ -61,8 +69,9 @@ final class LayerReader {
     }
 
     /**
-     * Merges the layers. When two entries of a layer have one name, the entry that was changed last wins. In all other cases the entries stay
-     * in the order of their paths, so that equal contents give an equal digest regardless of how they came about.
+     * Merges the layers. When two entries of a layer have one name or become one variable, the entry that was changed last wins, and within
+     * one release the last path. In all other cases the entries stay in the order of their paths, so that equal contents give an equal digest
+     * regardless of how they came about.
      *
      * @param reserveHeap is asked for the bytes that the merge will take, and throws if the node has too many large reads under way
      */
@@ -77,11 +86,40 @@ final class LayerReader {
         }
         reserveHeap.accept(heapToMerge(reader.bytes));
         Merged byPath = merge(stored);
-        if (!byPath.config().dependsOnEntryOrder()) {
+        boolean sortsAll = byPath.config().dependsOnEntryOrder();
+        if (!sortsAll && byPath.rivals().isEmpty()) {
             return byPath;
         }
-        stored.values().forEach(entries -> entries.sort(Comparator.comparingLong(Entry::revision)));
+        stored.forEach((prefix, entries) -> {
+            Map<String, Long> settled = reader.settledRollouts(prefix);
+            entries.sort(Comparator.comparingLong(
+                    entry -> sortsAll || byPath.rivals().contains(prefix + entry.path())
+                            ? settled.getOrDefault(entry.path(), entry.revision())
+                            : 0));
+        });
         return merge(stored);
+    }
+
+    /**
+     * The revisions of the stable values that a client has in a layer after roll-outs. A client's own revision says when a roll-out reached it
+     * or was reverted. Sorting by that would give former canaries another winner than the other instances.
+     */
+    private Map<String, Long> settledRollouts(String prefix) {
+        Map<String, Long> revisions = new HashMap<>();
+        if (!MergeCache.isFromArchive(read)) {
+            MapView stable = ClientReplica.withoutClient(read.view());
+            read.scan(Keyspace.CONFIG_TRAIL, KeyRange.prefix(Bytes.utf8(prefix)), false, (path, trail) -> {
+                Optional<Long> seen = read.get(Keyspace.CONFIG, path)
+                        .map(live -> ConfigEntry.of(live).proposal());
+                stable.liveAt(Keyspace.CONFIG, path, read.revision())
+                        .filter(live ->
+                                seen.equals(Optional.of(ConfigEntry.of(live).proposal())))
+                        .ifPresent(
+                                live -> revisions.put(path.toString().substring(prefix.length()), live.modRevision()));
+                return true;
+            });
+        }
+        return revisions;
     }
 
     static long heapToMerge(long storedBytes) {
@@ -91,7 +129,8 @@ final class LayerReader {
     private static Merged merge(Map<String, List<Entry>> stored) {
         List<ConfigLayer> layers = new ArrayList<>();
         stored.forEach((prefix, entries) -> layers.add(new ConfigLayer(prefix, toMap(entries))));
-        return new Merged(layers, MergedConfig.of(layers));
+        MergedConfig config = MergedConfig.of(layers);
+        return new Merged(layers, config, config.rivalPaths());
     }
 
     private static Map<String, Bytes> toMap(List<Entry> entries) {

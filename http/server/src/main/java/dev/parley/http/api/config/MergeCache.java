@@ -108,7 +108,7 @@ public final class MergeCache {
         return result;
     }
 
-    private static boolean isFromArchive(OpenRead read) {
+    static boolean isFromArchive(OpenRead read) {
         return read.revision() < read.view().position().revision()
                 && read.revision() < ClusterState.compactionRevision(read.view());
     }
@@ -139,13 +139,18 @@ public final class MergeCache {
         var layers = new ApplicationLayers(new LayerStack(read.revision(), merged.layers()), merged.config());
         // Layers with secrets are kept twice: sealed and opened.
         long heapBytes = merged.heapBytes() * (toOpen.isEmpty() ? 1 : 2);
-        return new Result(layers, etag(merged), needs, toOpen, layerHashes(prefixes, merged.layers()), heapBytes);
+        return new Result(layers, etag(merged), needs, toOpen, layerHashes(prefixes, merged), heapBytes);
     }
 
-    /** A change in one layer can alter the order of another layer's entries, so the order does not count. */
-    private static List<Integer> layerHashes(List<Bytes> prefixes, List<ConfigLayer> layers) {
+    /** A change in one layer can alter the order of another layer's entries, so only the order of rivals counts. */
+    private static List<Integer> layerHashes(List<Bytes> prefixes, LayerReader.Merged merged) {
         Map<String, Integer> hashes = new HashMap<>();
-        layers.forEach(layer -> layer.entries()
+        for (ConfigLayer layer : merged.layers()) {
+            layer.entries().keySet().stream()
+                    .filter(entry -> merged.rivals().contains(layer.prefix() + entry))
+                    .forEach(entry -> hashes.merge(layer.prefix(), entry.hashCode(), (hash, next) -> 31 * hash + next));
+        }
+        merged.layers().forEach(layer -> layer.entries()
                 .forEach((entry, json) -> hashes.merge(
                         layer.prefix(),
                         Hashing.murmur3_32_fixed()

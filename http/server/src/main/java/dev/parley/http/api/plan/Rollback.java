@@ -7,15 +7,20 @@ import dev.parley.http.message.Numbers;
 import dev.parley.http.message.PathKeys;
 import dev.parley.http.message.Problem;
 import dev.parley.http.plan.PlanWarning;
+import dev.parley.http.plan.ResultChecks;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.LayerPath;
 import dev.parley.store.view.ConfigEntry;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** @param scope a path, or a prefix if {@code range} is one */
 record Rollback(String scope, KeyRange range, long revision) {
@@ -41,12 +46,50 @@ record Rollback(String scope, KeyRange range, long revision) {
                 changes,
                 planning.caller().may(Planning.toRead(scope)) ? List.of(scope) : List.of(),
                 "Roll back to revision " + revision,
-                warnings(planning, changes),
+                Stream.concat(warnings(planning, changes).stream(), tieWarnings(planning, changes).stream())
+                        .toList(),
                 new Draft.Origin.Restore(revision, Optional.of(range)));
     }
 
-    /** A mistyped path changes nothing, and in an incident that must not pass for a repair. */
+    /** Leaves out the {@link #tieWarnings}. */
     List<PlanWarning> warnings(Planning planning, List<ConfigChange> changes) {
+        return Stream.concat(
+                        valueWarnings(planning, changes).stream(),
+                        restoration(planning, changes, false).reachWarnings().stream())
+                .toList();
+    }
+
+    /** Whether the changes must be followed by a release of the {@link #winners}. */
+    boolean leavesTie(Planning planning, List<ConfigChange> changes) {
+        return restoration(planning, changes, false).leavesTie();
+    }
+
+    List<PlanWarning> tieWarnings(Planning planning, List<ConfigChange> changes) {
+        return restoration(planning, changes, false).tieWarnings();
+    }
+
+    /** Once the values are restored, the changes that make the revision's spellings win. They override no change that was made meanwhile. */
+    List<ConfigChange> winners(Planning planning) {
+        return restoration(planning, List.of(), true).rewrites();
+    }
+
+    private WinnerRestoration restoration(Planning planning, List<ConfigChange> changes, boolean keepsLaterChanges) {
+        Set<String> layers = new TreeSet<>(ResultChecks.byLayer(changes).keySet());
+        planning.read().scan(Keyspace.CONFIG, range, false, (path, live) -> {
+            // If the scope is only a part of a layer, the newer rival may lie outside of it.
+            LayerPath.of(path)
+                    .map(LayerPath::layer)
+                    .filter(layer -> live.modRevision() > revision || layer.length() < scope.length())
+                    .ifPresent(layers::add);
+            return true;
+        });
+        return ConfigReads.at(planning.read(), "/revision", revision, past -> new WinnerRestoration(
+                        planning, past, range, keepsLaterChanges)
+                .examine(layers, changes, range::contains));
+    }
+
+    /** A mistyped path changes nothing, and in an incident that must not pass for a repair. */
+    private List<PlanWarning> valueWarnings(Planning planning, List<ConfigChange> changes) {
         if (!changes.isEmpty() || !planning.caller().may(Planning.toRead(scope))) {
             return RestoreWarnings.of(planning, changes, revision);
         }
@@ -86,6 +129,7 @@ record Rollback(String scope, KeyRange range, long revision) {
                             false,
                             (path, live) -> past.get(Keyspace.CONFIG, path).isPresent()
                                     || changes.add(new ConfigChange(path, Optional.empty())));
+            restoration(planning, changes.toList(), false).rewrites().forEach(changes::add);
             return changes.toList();
         });
     }

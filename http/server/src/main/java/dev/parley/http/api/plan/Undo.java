@@ -28,6 +28,7 @@ import dev.parley.store.view.Rollouts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -66,8 +67,20 @@ record Undo(long revision, String prefix) {
                     }
                     return list;
                 }));
+        List<String> layers = paths.stream()
+                .flatMap(path -> LayerPath.of(path).stream())
+                .map(LayerPath::layer)
+                .distinct()
+                .toList();
+        WinnerRestoration winners =
+                ConfigReads.at(planning.read(), "/revision", revision - 1, before -> new WinnerRestoration(
+                                planning, before, Planning.range(prefix), true)
+                        .examine(layers, list.toList(), Set.copyOf(paths)::contains));
+        winners.rewrites().forEach(list::add);
         List<ConfigChange> changes = list.toList();
         List<PlanWarning> warnings = new ArrayList<>(RestoreWarnings.of(planning, changes, revision - 1));
+        warnings.addAll(winners.tieWarnings());
+        warnings.addAll(winners.reachWarnings());
         if (!planning.caller().may(Planning.toRead(prefix))) {
             warnings.add(new PlanWarning(
                     PlanWarning.Type.PARTLY_READABLE,
@@ -75,7 +88,11 @@ record Undo(long revision, String prefix) {
         }
         return new Draft(
                 changes,
-                guarded(planning, paths),
+                guarded(
+                        planning,
+                        Stream.concat(paths.stream(), changes.stream().map(ConfigChange::path))
+                                .distinct()
+                                .toList()),
                 "Undo revision " + revision,
                 warnings,
                 new Draft.Origin.Restore(revision - 1, Optional.empty()));

@@ -8,12 +8,14 @@ import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.http.plan.LayerEditor;
+import dev.parley.http.plan.PlanWarning;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.LayerPath;
 import dev.parley.store.view.ConfigEntry;
 import dev.parley.store.view.Rollout;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +50,7 @@ final class WholeApplication {
             throw Problem.of(
                     ProblemType.NAME_TAKEN, "The application " + newName + " already exists, so choose another name.");
         }
-        requireUnambiguous(planning, application);
+        List<PlanWarning> warnings = checkAmbiguities(planning, application);
         UnaryOperator<String> renamed = path -> newName + path.substring(application.length());
         var changes = new ChangeList("Renaming " + application);
         planning.read().scan(Keyspace.CONFIG, Planning.range(application + "/"), false, (path, live) -> {
@@ -66,7 +68,7 @@ final class WholeApplication {
                         .toList(),
                 List.of(application + "/", newName + "/"),
                 (keepsOld ? "Copy " : "Rename ") + application + " to " + newName,
-                List.of(),
+                warnings,
                 new Draft.Origin.Edit());
     }
 
@@ -90,12 +92,17 @@ final class WholeApplication {
         return name;
     }
 
-    private static void requireUnambiguous(Planning planning, String application) {
+    /** A copy writes all entries in one release, and so loses the order of their changes. */
+    private static List<PlanWarning> checkAmbiguities(Planning planning, String application) {
+        List<String> rivals = new ArrayList<>();
         ProposedLayers layers = planning.storedLayers();
         for (String prefix : ConfigAppListResource.layers(planning.read(), Planning.range(application + "/"))) {
             Ambiguities.of(layers.stored(prefix)).stream().findFirst().ifPresent(sentence -> {
                 throw Problem.of(ProblemType.PATH_CONFLICT, "The entries " + sentence + ".");
             });
+            Ambiguities.ofVariables(layers.stored(prefix)).stream().findFirst().ifPresent(rivals::add);
         }
+        return PlanWarning.about(PlanWarning.Type.OTHER_SPELLING, rivals, list -> list).stream()
+                .toList();
     }
 }

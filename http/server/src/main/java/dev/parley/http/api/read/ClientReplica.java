@@ -44,6 +44,11 @@ public record ClientReplica(Replica replica, ConfigClient client, ClientMap.Read
         }
     }
 
+    /** The state with only the stable values, whether or not the view is a client's. */
+    public static StateView withoutClient(StateView view) {
+        return view instanceof ClientView seen ? seen.state() : view;
+    }
+
     private StateView seen(StateView state) {
         return new ClientView(state, new ClientMap(state, client, reader));
     }

@@ -9,6 +9,7 @@ import dev.parley.store.data.Bytes;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Computes the entries that a set of files stands for, and finds the stored entries that no file can express. */
 final class LayerEdit {
@@ -28,7 +29,8 @@ final class LayerEdit {
         return Maps.filterKeys(ExportManifest.byPrefix(entries), LayerNames::isLayer).entrySet().stream()
                 .map(layer -> new ConfigLayer(
                         layer.getKey(), Maps.transformValues(layer.getValue(), value -> Bytes.utf8(value.toString()))))
-                .flatMap(layer -> Ambiguities.of(layer).stream())
+                .flatMap(
+                        layer -> Stream.concat(Ambiguities.of(layer).stream(), Ambiguities.ofVariables(layer).stream()))
                 .map(PlanEffect::printable)
                 .toList();
     }

@@ -351,8 +351,7 @@ final class ConfigFilesCommandTest {
     void aPlanOfASharedLayerNamesTheProfilesThatGetAnotherValue() throws IOException {
         server.put("/v1/config/a/prod/level", "1");
         server.put("/v1/config/b/_base/level", "1");
-        server.put("/v1/config/c/_base/x-y", "1");
-        server.put("/v1/config/c/_base/x.y", "2");
+        server.put("/v1/config/c/_base/x", "\"\\u0000\"");
         Result plan = config("plan", write("application.yml", "level: 2"));
         assertTrue(plan.out().contains("""
             effect on applications
@@ -360,7 +359,7 @@ final class ConfigFilesCommandTest {
               c (default)  + level, cannot be delivered
               no value changes in 2 profiles
             """), plan::toString);
-        assertTrue(plan.err().contains("c/_base/x-y and c/_base/x.y would both be named X_Y"), plan::toString);
+        assertTrue(plan.err().contains("c/_base/x contains a NUL character"), plan::toString);
     }
 
     @Test

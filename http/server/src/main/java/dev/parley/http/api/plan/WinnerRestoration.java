@@ -1,0 +1,171 @@
+package dev.parley.http.api.plan;
+
+import dev.parley.http.api.config.ProposedLayers;
+import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.secret.HistoryRedactor;
+import dev.parley.http.appconfig.ConfigLayer;
+import dev.parley.http.appconfig.JsonEquality;
+import dev.parley.http.appconfig.Precedence;
+import dev.parley.http.appconfig.UnrepresentableConfig;
+import dev.parley.http.plan.EntryOrder;
+import dev.parley.http.plan.PlanWarning;
+import dev.parley.http.plan.ResultChecks;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
+import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.config.ArchivedConfig;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.Version;
+import dev.parley.store.view.ConfigEntry;
+import dev.parley.store.view.Rollouts;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * Makes the spellings win again that won at an earlier revision. Restoring the values is not enough, because the entry that was changed last
+ * wins. Not thread-safe.
+ */
+final class WinnerRestoration {
+    private final Planning planning;
+    private final OpenRead past;
+    private final KeyRange range;
+    private final boolean keepsLaterChanges;
+    private final List<ConfigChange> rewrites = new ArrayList<>();
+    private final Set<String> tied = new TreeSet<>();
+    private final Set<String> outOfReach = new TreeSet<>();
+
+    /**
+     * @param range outside of which nothing is written
+     * @param keepsLaterChanges whether an entry that keeps a newer value should win over the restored ones
+     */
+    WinnerRestoration(Planning planning, OpenRead past, KeyRange range, boolean keepsLaterChanges) {
+        this.planning = planning;
+        this.past = new HistoryRedactor(planning.caller()).redact(past);
+        this.range = range;
+        this.keepsLaterChanges = keepsLaterChanges;
+    }
+
+    /**
+     * @param changes that restore the values
+     * @param isSubject selects the entries whose wins and losses are restored
+     */
+    WinnerRestoration examine(Collection<String> layers, List<ConfigChange> changes, Predicate<Key> isSubject) {
+        Map<String, List<ConfigChange>> byLayer = ResultChecks.byLayer(changes);
+        for (String prefix : layers) {
+            try {
+                examineLayer(prefix, byLayer.getOrDefault(prefix, List.of()), isSubject);
+            } catch (UnrepresentableConfig tooLarge) {
+                // The changes may be what makes the layer readable again.
+            }
+        }
+        return this;
+    }
+
+    private void examineLayer(String prefix, List<ConfigChange> changes, Predicate<Key> isSubject) {
+        // Whether two entries are rivals depends on their values, so hidden ones would let the caller test guesses.
+        ConfigLayer stored = planning.storedLayers()
+                .stored(prefix)
+                .only(entry -> isSubject.test(Key.of(prefix + entry)) || planning.mayRead(Key.of(prefix + entry)));
+        Map<String, Bytes> entries = new LinkedHashMap<>(stored.entries());
+        Set<String> written = new HashSet<>();
+        for (ConfigChange change : changes) {
+            String entry = stored.entryOf(change.path());
+            written.add(entry);
+            change.json().ifPresentOrElse(json -> entries.put(entry, json), () -> entries.remove(entry));
+        }
+        var layer = new ConfigLayer(prefix, entries);
+        Predicate<String> isRestored = entry -> written.contains(entry) || hasPastValue(Key.of(prefix + entry));
+        Predicate<String> mayRewrite = entry -> isRestored.test(entry) && mayWrite(Key.of(prefix + entry));
+        long heap = ProposedLayers.heapToMerge(List.of(layer));
+        planning.request().heap().require(heap);
+        try {
+            EntryOrder order = EntryOrder.restore(
+                    layer,
+                    written,
+                    entry -> wantedAge(Key.of(prefix + entry), isRestored.test(entry)),
+                    pair -> isSubject.test(Key.of(pair.winner().path()))
+                            || isSubject.test(Key.of(pair.loser().path())),
+                    mayRewrite);
+            order.rewritten().stream()
+                    .map(entry -> Key.of(prefix + entry))
+                    .sorted()
+                    .forEach(path -> rewrites.add(new ConfigChange(path, Planning.valueAt(past, path))));
+            order.unmet().stream()
+                    .map(Precedence::winner)
+                    .forEach(winner -> (mayRewrite.test(winner.entry()) ? tied : outOfReach).add(winner.path()));
+        } finally {
+            planning.request().heap().release(heap);
+        }
+    }
+
+    private long wantedAge(Key path, boolean isRestored) {
+        Optional<Version.Live> version =
+                keepsLaterChanges && !isRestored ? planning.read().get(Keyspace.CONFIG, path) : pastVersion(path);
+        return version.map(Version.Live::modRevision).orElse(0L);
+    }
+
+    private boolean hasPastValue(Key path) {
+        return pastVersion(path)
+                .flatMap(live -> planning.current(path)
+                        .filter(json ->
+                                JsonEquality.same(json, ConfigEntry.of(live).json())))
+                .isPresent();
+    }
+
+    private Optional<Version.Live> pastVersion(Key path) {
+        try {
+            return past.get(Keyspace.CONFIG, path);
+        } catch (ArchivedConfig.VersionGone gone) {
+            // A neighbour with a shorter history must not prevent the rollback.
+            return Optional.empty();
+        }
+    }
+
+    private boolean mayWrite(Key path) {
+        OpenRead read = planning.read();
+        return range.contains(path)
+                && planning.caller().may(Need.of(Verb.WRITE, AccessKind.CONFIG, path))
+                && Rollouts.trail(read.view(), path, read.revision()).running().isEmpty();
+    }
+
+    /** The changes to add to the release. They alter no value. */
+    List<ConfigChange> rewrites() {
+        return rewrites;
+    }
+
+    /** Whether the release writes a winner together with a rival whose path comes later, so that it takes a further release to win. */
+    boolean leavesTie() {
+        return !tied.isEmpty();
+    }
+
+    List<PlanWarning> tieWarnings() {
+        return warnings(tied, "; that takes a second release, so repeat this change if it is published as one release");
+    }
+
+    List<PlanWarning> reachWarnings() {
+        return warnings(outOfReach, "; set the entry again to make it win");
+    }
+
+    private List<PlanWarning> warnings(Set<String> winners, String remedy) {
+        return PlanWarning.about(
+                        PlanWarning.Type.PARTLY_RESTORED,
+                        winners.stream()
+                                .filter(path -> planning.mayRead(Key.of(path)))
+                                .toList(),
+                        list -> "the release does not make " + list + " win over its other spelling again" + remedy)
+                .stream()
+                .toList();
+    }
+}
