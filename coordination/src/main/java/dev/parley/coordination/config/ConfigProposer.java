@@ -10,6 +10,7 @@ import dev.parley.store.command.RolloutCommand;
 import dev.parley.store.command.SchemaEdit;
 import dev.parley.store.command.Submission;
 import dev.parley.store.command.UnchangedSince;
+import dev.parley.store.config.CommitGuard;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
@@ -19,13 +20,11 @@ import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.rollout.RolloutPlan;
 import dev.parley.store.state.ConfigConditions;
 import dev.parley.store.storage.StateView;
-import dev.parley.store.view.ApplicationSchemas;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.ConfigProposal;
 import dev.parley.store.view.ConfigProposal.Verdict;
 import dev.parley.store.view.ConfigProposals;
 import dev.parley.store.view.Members;
-import dev.parley.store.view.SecretWrites;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +39,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
@@ -54,6 +54,9 @@ public final class ConfigProposer {
 
     /** Membership makes no revision that could be waited for, and a new node has to wait for it only once. */
     private static final long MEMBERSHIP_CHECK_NANOS = Duration.ofMillis(20).toNanos();
+
+    /** Votes make no revision, and a voter can disappear at any time. */
+    private static final Duration VOTE_CHECK = Duration.ofMillis(250);
 
     private final Replica replica;
     private final ConfigChecker checker;
@@ -196,7 +199,7 @@ public final class ConfigProposer {
             return new ConfigCommand.Propose(changes, quorum, precondition, comment, timeout.toMillis());
         }
 
-        /** The command for changes that satisfied the schemas of the affected applications at a revision. */
+        /** The command for changes that passed this node's checks at a revision. */
         public ConfigCommand.ProposeChecked commandCheckedAt(long revision) {
             return new ConfigCommand.ProposeChecked(proposal(), plan, unchanged, revision);
         }
@@ -213,18 +216,15 @@ public final class ConfigProposer {
 
     /** @param replayed whether an earlier copy of the same request had made the proposal */
     public record Proposed(Agreement agreement, boolean replayed) {
-        /** Whether nothing was changed, and only because the schemas of the applications or the secrets must be checked again. */
-        public boolean needsNewCheck() {
-            return isRefusedWith(ApplicationSchemas.CHECK_OUTDATED) || isRefusedWith(SecretWrites.CHECK_OUTDATED);
-        }
-
-        private boolean isRefusedWith(Outcome outdated) {
+        /** Whether nothing was changed, and only because another change came between the check and the commit. */
+        public boolean isOvertaken() {
             return switch (agreement) {
                 case Agreement.NotCommitted(ConfigProposal ended) ->
-                    ended.verdict().equals(new Verdict.Refused(outdated));
+                    ended.verdict() instanceof Verdict.Refused(Outcome why) && CommitGuard.isOvertaken(why);
                 case Agreement.NotProposed(Result.Decided(Outcome.Replayed(long at, Outcome first), long now)) ->
-                    first.equals(outdated);
-                case Agreement.NotProposed(Result.Decided(Outcome outcome, long now)) -> outcome.equals(outdated);
+                    CommitGuard.isOvertaken(first);
+                case Agreement.NotProposed(Result.Decided(Outcome outcome, long now)) ->
+                    CommitGuard.isOvertaken(outcome);
                 default -> false;
             };
         }
@@ -266,28 +266,25 @@ public final class ConfigProposer {
     }
 
     /**
-     * Has the members vote, and waits for what comes of it.
+     * Waits for the members' votes, if a submission has made a proposal.
      *
-     * @param submission of {@link Request#command}
-     * @param startNanos when the client's time began
+     * @param stillPending is called several times a second during the vote
      */
-    public Proposed propose(Submission submission, Request request, long startNanos) {
-        long deadline = startNanos + request.timeout().toNanos();
-        Result result = submit(submission, deadline);
+    public Proposed awaitVotes(Result result, long deadline, Consumer<ConfigProposal> stillPending) {
         return switch (result) {
             case Result.Decided(Outcome.Proposed(long id), long at) -> {
                 find(id).proposal().ifPresent(notifier::proposed);
-                yield new Proposed(await(id, request, deadline, notifier::committed), false);
+                yield new Proposed(await(id, deadline, stillPending, notifier::committed), false);
             }
             // Whoever served the first copy of the request tells the others.
             case Result.Decided(Outcome.Replayed(long at, Outcome.Proposed(long id)), long now) ->
-                new Proposed(await(id, request, deadline, (proposal, revision) -> {}), true);
+                new Proposed(await(id, deadline, stillPending, (proposal, revision) -> {}), true);
             default -> new Proposed(new Agreement.NotProposed(result), false);
         };
     }
 
     /** A node that has just started is no member yet, for a moment; until then it has no vote. */
-    private Result submit(Submission submission, long deadline) {
+    public Result submit(Submission submission, long deadline) {
         while (!isMember()) {
             if (left(deadline).isZero()) {
                 return new Result.NotApplied(Replica.Refusal.NOT_READY);
@@ -311,8 +308,12 @@ public final class ConfigProposer {
         return Duration.ofNanos(Math.max(0, deadline - nanos.getAsLong()));
     }
 
-    private Agreement await(long id, Request request, long deadline, BiConsumer<ConfigProposal, Long> onCommitted) {
-        Optional<ConfigProposal> ended = awaitEnd(id, deadline);
+    private Agreement await(
+            long id,
+            long deadline,
+            Consumer<ConfigProposal> stillPending,
+            BiConsumer<ConfigProposal, Long> onCommitted) {
+        Optional<ConfigProposal> ended = awaitEnd(id, deadline, stillPending);
         if (ended.isEmpty()) {
             Result aborted = replica.submit(Submission.of(new ConfigCommand.AbortProposal(id)), ABORT_TIMEOUT);
             if (!(aborted instanceof Result.Decided)) {
@@ -330,11 +331,11 @@ public final class ConfigProposer {
         if (proposal.plan().isEmpty()) { // otherwise the stable values are what they were
             onCommitted.accept(proposal, revision);
         }
-        return awaitApplied(proposal, revision, request.appliedBy(), deadline);
+        return new Agreement.Committed(proposal, revision, Map.of(node, 0L), List.of());
     }
 
     /** @return empty when the time is over and the proposal is still pending */
-    private Optional<ConfigProposal> awaitEnd(long id, long deadline) {
+    private Optional<ConfigProposal> awaitEnd(long id, long deadline, Consumer<ConfigProposal> stillPending) {
         KeyRange range = KeyRange.single(ConfigProposal.keyOf(id));
         while (true) {
             Found found = find(id);
@@ -343,7 +344,9 @@ public final class ConfigProposer {
             if (!pending || left.isZero()) {
                 return found.ended();
             }
-            replica.awaitChange(Keyspace.PROPOSAL, range, found.revision(), left);
+            found.proposal().ifPresent(stillPending);
+            replica.awaitChange(
+                    Keyspace.PROPOSAL, range, found.revision(), left.compareTo(VOTE_CHECK) < 0 ? left : VOTE_CHECK);
         }
     }
 
@@ -368,10 +371,12 @@ public final class ConfigProposer {
 
     // -- who has applied it -----------------------------------------------------------------------------------------
 
-    /** This node has: the proposal's end was read from its state. */
-    private Agreement.Committed awaitApplied(ConfigProposal proposal, long revision, AppliedBy wanted, long deadline) {
+    /** Waits until enough members have applied a change. This node has, because the commit was read from its state. */
+    public Agreement.Committed awaitApplied(Agreement.Committed committed, AppliedBy wanted, long deadline) {
+        ConfigProposal proposal = committed.proposal();
+        long revision = committed.revision();
         long start = nanos.getAsLong();
-        Map<String, Long> applied = new ConcurrentHashMap<>(Map.of(node, 0L));
+        Map<String, Long> applied = new ConcurrentHashMap<>(committed.appliedMillis());
         int needed = wanted.count(proposal.voters().size());
         if (needed > 1) {
             CompletableFuture<Void> enough = new CompletableFuture<>();

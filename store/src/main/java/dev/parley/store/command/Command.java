@@ -85,6 +85,7 @@ public sealed interface Command {
                     ReviewCommand,
                     EmergencyOverride,
                     WithCensus,
+                    ComputedChange,
                     JobCommand,
                     ProcessCommand,
                     Conditional,
@@ -141,6 +142,7 @@ public sealed interface Command {
                     WorkerCommand,
                     LivenessCommand,
                     RecordHookResult,
+                    ReservationCommand,
                     RenewLogin {
         @Override
         default Space space() {

@@ -25,6 +25,7 @@ final class ConfigCodec {
     private static final int PROPOSE_IF_UNCHANGED = 71;
     private static final int PROPOSE_CHECKED = 72;
     private static final int PROPOSE_ROLLBACK = 73;
+    private static final int KEEP_CONFIG = 74;
 
     private static final int PROPOSED = 65;
     private static final int SCHEMA_STORED = 66;
@@ -53,6 +54,7 @@ final class ConfigCodec {
                 writeChecked(out.u8(PROPOSE_ROLLBACK), rollback.release());
                 out.i64(rollback.restoredRevision());
             }
+            case ConfigCommand.KeepConfig keep -> out.u8(KEEP_CONFIG);
             case ConfigCommand.CastVote vote ->
                 out.u8(CAST_VOTE).i64(vote.proposal()).flag(vote.ack()).text(vote.reason());
             case ConfigCommand.AbortProposal abort -> out.u8(ABORT_PROPOSAL).i64(abort.proposal());
@@ -76,6 +78,7 @@ final class ConfigCodec {
                         UnchangedSince.read(in));
             case PROPOSE_CHECKED -> readChecked(in);
             case PROPOSE_ROLLBACK -> new ConfigCommand.ProposeRollback(readChecked(in), in.i64());
+            case KEEP_CONFIG -> new ConfigCommand.KeepConfig();
             case CAST_VOTE -> new ConfigCommand.CastVote(in.i64(), in.flag(), in.text());
             case ABORT_PROPOSAL -> new ConfigCommand.AbortProposal(in.i64());
             case PUT_SCHEMA -> new ConfigCommand.PutSchema(in.key(), in.longBytes(Limits.VALUE_BYTES_MAX), in.i64());

@@ -98,7 +98,7 @@ public sealed interface ConfigCommand extends Command.ClientCommand {
     }
 
     /**
-     * A proposal that affects applications with a schema, or layers with secrets. It is refused if what the proposer checked has changed.
+     * A proposal that names the revision of its check. It is refused if what the proposer checked has changed.
      *
      * @param plan of a roll-out; empty for a release
      * @param unchanged the client's own condition
@@ -140,6 +140,19 @@ public sealed interface ConfigCommand extends Command.ClientCommand {
         @Override
         public int sinceLevel() {
             return EntryCodec.LEVEL_OF_PLANS;
+        }
+    }
+
+    /** Stands for a request that found nothing to change, so that its idempotency key is recorded. It makes no revision. */
+    record KeepConfig() implements ConfigCommand {
+        @Override
+        public int sinceLevel() {
+            return EntryCodec.LEVEL_OF_SERIAL_CHANGES;
+        }
+
+        @Override
+        public Space space() {
+            return Space.FOR_A_WHILE;
         }
     }
 

@@ -35,7 +35,7 @@ import java.util.zip.CRC32C;
  */
 public final class EntryCodec {
     /** Highest level that this program reads, and writes once the cluster agreed on it. */
-    public static final int FORMAT_LEVEL = 19;
+    public static final int FORMAT_LEVEL = 20;
 
     /**
      * The level that adds secrets, releases that are large or conditional on prefixes, the archive of configuration history, the event
@@ -90,6 +90,9 @@ public final class EntryCodec {
 
     /** A value that needs a restart is tried only by an instance that has started with it. */
     public static final int LEVEL_OF_RESTARTS = 19;
+
+    /** From this level on, the commit of a configuration change guards everything that its check has read, and nodes reserve turns. */
+    public static final int LEVEL_OF_SERIAL_CHANGES = 20;
 
     public static final int LOWEST_LEVEL = 1;
 

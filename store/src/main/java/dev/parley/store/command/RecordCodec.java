@@ -57,6 +57,7 @@ final class RecordCodec {
             Map.entry(ProtectionPolicy.class, ProtectionPolicy::read),
             Map.entry(ReviewedChange.class, ReviewedChange::read),
             Map.entry(Census.class, Census::read),
+            Map.entry(ConfigScope.class, ConfigScope::read),
             Map.entry(InstanceReport.class, InstanceReport::read),
             Map.entry(HookScope.class, HookScope::read),
             Map.entry(HookOptions.class, HookOptions::read),
@@ -145,6 +146,7 @@ final class RecordCodec {
             case RolloutPlan plan -> plan.writeTo(out);
             case ReviewedChange change -> change.writeTo(out);
             case Census census -> census.writeTo(out);
+            case ConfigScope scope -> scope.writeTo(out);
             case InstanceReport report -> report.writeTo(out);
             case HookScope scope -> scope.writeTo(out);
             case HookOptions options -> options.writeTo(out);

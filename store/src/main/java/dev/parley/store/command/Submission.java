@@ -54,6 +54,10 @@ public record Submission(
         return new Submission(command, author, idempotency, fences, correlation, user, place, comment);
     }
 
+    public Submission withCommand(Command other) {
+        return new Submission(other, author, idempotency, fences, correlation, user, origin, comment);
+    }
+
     public Submission withComment(String text) {
         return new Submission(command, author, idempotency, fences, correlation, user, origin, text);
     }

@@ -19,7 +19,9 @@ public record WithCensus(Census census, List<String> untried, Command.ClientComm
     public WithCensus {
         untried = Bounds.list("untried targets", untried, Limits.LABELS_MAX);
         untried.forEach(name -> Bounds.text("target", name));
-        if (command instanceof WithCensus || command instanceof EmergencyOverride) {
+        if (command instanceof WithCensus
+                || command instanceof EmergencyOverride
+                || command instanceof ComputedChange) {
             throw new IllegalArgumentException("a census must directly enclose its command");
         }
     }

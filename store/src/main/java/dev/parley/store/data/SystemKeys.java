@@ -51,6 +51,8 @@ import java.util.HexFormat;
  *   guards                      8 count of guards
  *   pending                     8 each: the proposals that are not decided, oldest first
  *   votes/ proposal             votes on one of them
+ *   compared/ proposal          the scope from which one of them was computed, see {@link dev.parley.store.config.CommitGuard}
+ *   reservations                the order of conflicting changes, see {@link dev.parley.store.config.ChangeReservation}
  *   proposals                   8 count of proposals remembered
  *   proposals-from              8 id below which no proposal is remembered
  *   config-acks                 8 count of reports of clients about the configuration
@@ -147,6 +149,8 @@ public final class SystemKeys {
     public static final Bytes HISTORY_TERMS = Bytes.utf8("history-terms");
     public static final Bytes PENDING = Bytes.utf8("pending");
     public static final Bytes VOTES = Bytes.utf8("votes/");
+    public static final Bytes COMPARED = Bytes.utf8("compared/");
+    public static final Bytes RESERVATIONS = Bytes.utf8("reservations");
     public static final Bytes PROPOSAL_COUNT = Bytes.utf8("proposals");
     public static final Bytes PROPOSALS_FROM = Bytes.utf8("proposals-from");
     public static final Bytes PROCESS_COUNT = Bytes.utf8("processes");
@@ -282,6 +286,10 @@ public final class SystemKeys {
 
     public static Bytes candidate(LockName name, Lock.Claim claim) {
         return appended(CANDIDATE, name.grantKey(claim.lease(), claim.owner()).bytes());
+    }
+
+    public static Bytes compared(long proposal) {
+        return numbered(COMPARED, proposal);
     }
 
     public static Bytes votes(long proposal) {

@@ -9,6 +9,7 @@ import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.Submission;
 import dev.parley.store.command.UnchangedSince;
+import dev.parley.store.config.CommitGuard;
 import dev.parley.store.config.ProtectionCheck;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.CountedLimit;
@@ -79,6 +80,7 @@ final class ConfigHandler {
                         release.checkedRevision(),
                         emergencyClearance(submission)
                                 .or(() -> Optional.of(Clearance.ofRollback(submission.author(), restored))));
+            case ConfigCommand.KeepConfig keep -> ACKNOWLEDGED;
             case CastVote vote -> vote(run, vote);
             case ConfigCommand.AbortProposal abort -> abort(run, abort);
             case ConfigCommand.PutSchema put ->
@@ -214,7 +216,9 @@ final class ConfigHandler {
 
     private static void count(BatchContext run, ConfigProposal voted) {
         if (voted.hasQuorum()) {
-            Optional<Outcome> refusal = refusal(run, voted, Rollouts.census(run.map(), voted.id()))
+            // The comparison comes first, because an outdated difference can cause any of the other refusals.
+            Optional<Outcome> refusal = ComputedChangeHandler.commitRefusal(run, voted.id())
+                    .or(() -> refusal(run, voted, Rollouts.census(run.map(), voted.id())))
                     .or(() -> Locks.fenceRefusal(run.map(), voted.fences()))
                     .or(() -> schemaRefusal(run, voted))
                     .or(() -> outdatedCheck(run, voted, voted.id()));
@@ -243,21 +247,17 @@ final class ConfigHandler {
                 : ordinary;
     }
 
+    /** Before {@link CommitGuard} knew the schemas of prefixes, a change of any such schema refused all pending proposals. */
     private static Optional<Outcome> schemaRefusal(BatchContext run, ConfigProposal proposal) {
-        return ConfigSchemas.revision(run.map()) == proposal.schemaRevision()
+        return run.formatLevel() >= EntryCodec.LEVEL_OF_SERIAL_CHANGES
+                        || ConfigSchemas.revision(run.map()) == proposal.schemaRevision()
                 ? Optional.empty()
                 : Optional.of(new Outcome.Superseded("the schemas changed while the proposal was voted on"));
     }
 
     /** @param validAt a revision at which the proposer's checks of schemas and secrets are known to have held */
     private static Optional<Outcome> outdatedCheck(BatchContext run, ConfigProposal proposal, long validAt) {
-        if (run.hasApplicationSchemas() && ApplicationSchemas.isOutdated(run.map(), proposal.changes(), validAt)) {
-            return Optional.of(ApplicationSchemas.CHECK_OUTDATED);
-        }
-        return run.formatLevel() >= EntryCodec.LEVEL_OF_PLANS
-                        && SecretWrites.isOutdated(run.map(), proposal.changes(), validAt)
-                ? Optional.of(SecretWrites.CHECK_OUTDATED)
-                : Optional.empty();
+        return CommitGuard.checkRefusal(run.map(), run.revision(), run.formatLevel(), proposal.changes(), validAt);
     }
 
     private static Outcome abort(BatchContext run, ConfigCommand.AbortProposal abort) {
@@ -321,6 +321,7 @@ final class ConfigHandler {
         if (!(verdict instanceof Verdict.Committed) || proposal.plan().isEmpty()) {
             RolloutPart.removeAll(run.map(), proposal.id());
         }
+        ComputedChangeHandler.proposalEnded(run, ended);
         ConfigProposals.put(run.map(), ended, run.nextRevision());
         ConfigRevisions.commit(run, proposal.author(), changes);
     }

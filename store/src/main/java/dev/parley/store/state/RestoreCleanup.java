@@ -55,6 +55,8 @@ public final class RestoreCleanup {
             SystemKeys.LOG_BLOCKS,
             SystemKeys.PENDING,
             SystemKeys.VOTES,
+            SystemKeys.COMPARED,
+            SystemKeys.RESERVATIONS,
             SystemKeys.PROPOSAL_COUNT,
             SystemKeys.PROPOSALS_FROM,
             SystemKeys.LIVE_MEMBERS,

@@ -5,6 +5,7 @@ import dev.parley.store.command.ConfigCommand.DeleteSchema;
 import dev.parley.store.command.ConfigCommand.PutSchema;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.SchemaEdit;
+import dev.parley.store.config.CommitGuard;
 import dev.parley.store.config.NewerValues;
 import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Key;
@@ -23,7 +24,7 @@ final class SchemaHandler {
     /** Refused when a value below the prefix is newer than those that were judged by the schema. */
     static Outcome put(BatchContext run, String author, PutSchema put, Precondition precondition) {
         if (put.judgedRevision() > 0 && isNewerThan(run, put)) {
-            return new Outcome.Superseded("the configuration below " + put.prefix() + " changed since it was judged");
+            return CommitGuard.overtakenSchema(put.prefix());
         }
         Optional<Outcome> rollout = ConfigPaths.rolloutIn(
                 run.map(), run.revision(), KeyRange.prefix(put.prefix().bytes()));

@@ -5,6 +5,7 @@ import dev.parley.store.command.Command;
 import dev.parley.store.command.Command.ClientCommand;
 import dev.parley.store.command.Command.Precondition;
 import dev.parley.store.command.Command.SystemCommand;
+import dev.parley.store.command.ComputedChange;
 import dev.parley.store.command.ConfigCommand;
 import dev.parley.store.command.EmergencyOverride;
 import dev.parley.store.command.EtcdFirstRevision;
@@ -26,6 +27,7 @@ import dev.parley.store.command.ProtectionCommand;
 import dev.parley.store.command.QuotaCommand;
 import dev.parley.store.command.RecordHookResult;
 import dev.parley.store.command.RenewLogin;
+import dev.parley.store.command.ReservationCommand;
 import dev.parley.store.command.ReviewCommand;
 import dev.parley.store.command.RolloutCommand;
 import dev.parley.store.command.Submission;
@@ -195,6 +197,12 @@ public final class StateMachine {
             // The handlers find the emergency and the census in the submission.
             case EmergencyOverride override -> decide(run, submission, override.command(), precondition);
             case WithCensus counted -> decide(run, submission, counted.command(), precondition);
+            case ComputedChange computed ->
+                ComputedChangeHandler.decide(
+                        run,
+                        computed,
+                        () -> decide(
+                                run, submission.withCommand(computed.command()), computed.command(), precondition));
             case ProcessCommand process -> ProcessHandler.decide(run, submission, process, precondition);
             case AccessCommand access -> AccessHandler.decide(run, submission, access, precondition);
             case JobCommand job -> JobHandler.decide(run, submission, job);
@@ -216,6 +224,7 @@ public final class StateMachine {
             case PlacementCommand placement -> PlacementHandler.decide(run, placement);
             case WorkerCommand worker -> WorkerHandler.decide(run, worker);
             case RecordHookResult result -> HookHandler.recordResult(run, result);
+            case ReservationCommand reservation -> ComputedChangeHandler.decide(run, reservation);
             case RenewLogin renewal -> {
                 Logins.renew(run.map(), renewal);
                 yield new Outcome.Acknowledged();

@@ -7,6 +7,7 @@ import dev.parley.store.command.AccessCommand;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Command.ClientCommand;
 import dev.parley.store.command.Command.LeaseChoice;
+import dev.parley.store.command.ComputedChange;
 import dev.parley.store.command.ConfigCommand;
 import dev.parley.store.command.EmergencyOverride;
 import dev.parley.store.command.EtcdFirstRevision;
@@ -69,6 +70,7 @@ public record CommandNeeds(MapView view, long revision, String user) {
             case ReviewCommand review -> new ReviewNeeds(view, revision, user).of(review);
             case EmergencyOverride override -> ofEmergency(of(override.command()));
             case WithCensus counted -> of(counted.command());
+            case ComputedChange computed -> of(computed.command());
             case ProcessCommand process -> of(process);
             case JobCommand.RequestRun request -> List.of(Need.of(Verb.WRITE, AccessKind.PROCESS, request.name()));
             case JobCommand.RunRecord record -> of(record.put());
@@ -277,6 +279,7 @@ public record CommandNeeds(MapView view, long revision, String user) {
             case ConfigCommand.ProposeChecked propose -> ofChecked(propose);
             // Without the incident permission, it is an ordinary release.
             case ConfigCommand.ProposeRollback rollback -> of(rollback.release());
+            case ConfigCommand.KeepConfig keep -> List.of();
             // Nodes vote, and end what they proposed for somebody. No request makes these.
             case ConfigCommand.CastVote vote -> List.of();
             case ConfigCommand.AbortProposal abort -> List.of();

@@ -34,7 +34,7 @@ import java.util.Optional;
  * @param changes while it is pending; the values are left out afterwards
  * @param precondition on the only path, {@link Precondition#NONE} when there are several
  * @param fences to be held at the commit, too
- * @param schemaRevision of the schemas when it was proposed; others at the commit refuse it
+ * @param schemaRevision of the schemas when it was proposed; below format level 20, others at the commit refuse it
  * @param required acks that commit it
  * @param voters members registered when it was proposed, in the order of their names
  * @param votes in the order of the log, the proposer's first; one of each voter at most

@@ -1,7 +1,5 @@
 package dev.parley.store.view;
 
-import dev.parley.store.command.Outcome;
-import dev.parley.store.command.Submission;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Key;
@@ -44,12 +42,9 @@ public final class ConfigProposals {
                 : find(view, id);
     }
 
-    /** What the same request proposed when it was sent before, with the values, as far as the history reaches back. */
-    public static Optional<ConfigProposal> proposedBy(MapView view, Submission.Idempotency request) {
-        return RememberedAnswers.find(view, request)
-                .flatMap(answer -> answer instanceof Outcome.Replayed(long at, Outcome.Proposed(long id))
-                        ? view.liveAt(Keyspace.PROPOSAL, ConfigProposal.keyOf(id), id)
-                        : Optional.empty())
+    /** A proposal as it was made, with its values, as far as the history reaches back. */
+    public static Optional<ConfigProposal> asProposed(MapView view, long id) {
+        return view.liveAt(Keyspace.PROPOSAL, ConfigProposal.keyOf(id), id)
                 .map(live -> ConfigProposal.decode(live.value()));
     }
 

@@ -92,7 +92,7 @@ public final class RememberedAnswers {
     }
 
     /** As {@link #recall}, for who only looks: it finds what is about to be forgotten, too. */
-    static Optional<Outcome> find(MapView view, Idempotency request) {
+    public static Optional<Outcome> find(MapView view, Idempotency request) {
         return find(view, ClusterState.formatLevel(view), request);
     }
 

@@ -1,6 +1,7 @@
 package dev.parley.store.view;
 
 import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.LayerPath;
@@ -11,6 +12,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -30,19 +33,16 @@ public final class SecretWrites {
 
     private static final Bytes SEALED_STRING = Bytes.utf8("\"" + SEALED);
 
-    private SecretWrites() {}
+    private static final Pattern ASCII_ESCAPE = Pattern.compile("\\\\u00([2-7]\\p{XDigit})");
 
-    /** Whether a proposal of the changes must name the revision of its check. */
-    public static boolean needCheck(MapView view, List<ConfigChange> changes) {
-        return isOutdated(view, changes, 0);
-    }
+    private SecretWrites() {}
 
     /** Whether a check at this revision says nothing about the present state. */
     public static boolean isOutdated(MapView view, List<ConfigChange> changes, long checkedRevision) {
         long checked = Math.max(0, checkedRevision);
-        return layers(changes, json -> !json.startsWith(SEALED_STRING)).stream()
+        return plainLayers(changes).stream()
                         .anyMatch(layer -> SystemKeys.number(view, SystemKeys.secretWrite(layer), 0) > checked)
-                || hasRolloutSince(view, layers(changes, SecretWrites::mayContainSecret), checked);
+                || hasRolloutSince(view, secretLayers(view, changes), checked);
     }
 
     private static boolean hasRolloutSince(MapView view, Set<String> layers, long revision) {
@@ -58,14 +58,30 @@ public final class SecretWrites {
 
     /** Records a release, or the start of a roll-out. */
     public static void recordCommit(StateMap map, List<ConfigChange> changes, long revision) {
-        layers(changes, SecretWrites::mayContainSecret)
-                .forEach(layer -> SystemKeys.putNumber(map, SystemKeys.secretWrite(layer), revision));
+        secretLayers(map, changes).forEach(layer -> SystemKeys.putNumber(map, SystemKeys.secretWrite(layer), revision));
     }
 
-    /** An escape sequence could spell the prefix. Mistaking a plain value for a secret only causes another check. */
-    private static boolean mayContainSecret(Bytes json) {
-        String text = json.utf8();
-        return text.contains(SEALED) || text.contains("\\u");
+    /** The layers into which the changes may put plain text. */
+    public static Set<String> plainLayers(List<ConfigChange> changes) {
+        return layers(changes, json -> !json.startsWith(SEALED_STRING));
+    }
+
+    /** The layers into which the changes may put a secret. */
+    public static Set<String> secretLayers(MapView view, List<ConfigChange> changes) {
+        return layers(changes, json -> mayContainSecret(view, json.utf8()));
+    }
+
+    /** Escape sequences can spell the prefix. Earlier format levels take every such sequence for a secret. */
+    private static boolean mayContainSecret(MapView view, String json) {
+        if (!json.contains("\\u")) {
+            return json.contains(SEALED);
+        }
+        return ClusterState.formatLevel(view) < EntryCodec.LEVEL_OF_SERIAL_CHANGES
+                || ASCII_ESCAPE
+                        .matcher(json)
+                        .replaceAll(escape ->
+                                Matcher.quoteReplacement(Character.toString(Integer.parseInt(escape.group(1), 16))))
+                        .contains(SEALED);
     }
 
     private static Set<String> layers(List<ConfigChange> changes, Predicate<Bytes> value) {

@@ -12,6 +12,7 @@ import dev.parley.store.access.PermissionText;
 import dev.parley.store.access.Permissions;
 import dev.parley.store.command.AccessCommand;
 import dev.parley.store.command.Command;
+import dev.parley.store.command.ComputedChange;
 import dev.parley.store.command.ConfigCommand;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.ConfigCommand.ProposeChecked;
@@ -217,19 +218,26 @@ final class ProtectionTest {
             admin(new ConfigCommand.PutSchema(Key.of("ka"), Bytes.utf8("{}"), 0));
             setUp.run();
             var random = new RandomRecords(new SplittableRandom(1));
-            long before = script.revision();
             for (int i = 0; i < 60; i++) {
+                long before = script.revision();
+                Command command = (Command) random.any(kind);
                 script.open(StateScript.NODE);
-                as(Submission.OPERATOR, (Command) random.any(kind));
-            }
-            for (long revision = before + 1; revision <= script.revision(); revision++) {
-                if (script.map.revision(revision).orElseThrow().changes().stream()
-                        .anyMatch(change -> configuration.contains(change.keyspace()))) {
-                    kinds.add(kind.getSimpleName());
+                as(Submission.OPERATOR, command);
+                for (long revision = before + 1; revision <= script.revision(); revision++) {
+                    if (script.map.revision(revision).orElseThrow().changes().stream()
+                            .anyMatch(change -> configuration.contains(change.keyspace()))) {
+                        kinds.add(kindOf(command));
+                    }
                 }
             }
         });
         return kinds;
+    }
+
+    private static String kindOf(Command command) {
+        return command instanceof ComputedChange computed
+                ? kindOf(computed.command())
+                : command.getClass().getSimpleName();
     }
 
     @ParameterizedTest

@@ -78,7 +78,6 @@ final class SecretWritesTest {
         script.open("n2");
         script.run(new ConfigCommand.CastVote(winner, true, ""));
 
-        assertEquals(conflicts, SecretWrites.needCheck(script.map, List.of(change)));
         assertEquals(conflicts, script.run(overtaken).equals(SecretWrites.CHECK_OUTDATED));
         assertEquals(conflicts, script.run(release(change)).equals(SecretWrites.CHECK_OUTDATED));
         script.run(new ConfigCommand.CastVote(pending, true, ""));

@@ -4,6 +4,7 @@ import dev.parley.coordination.config.ConfigChecker;
 import dev.parley.coordination.config.ConfigNotifier;
 import dev.parley.coordination.config.ConfigProposer;
 import dev.parley.coordination.config.RolloutReaders;
+import dev.parley.coordination.config.queue.ChangeQueue;
 import dev.parley.coordination.health.StatusBoard;
 import dev.parley.coordination.process.ProcessWait;
 import dev.parley.coordination.tls.PeerHttp;
@@ -163,6 +164,7 @@ public final class Routes implements Protocol {
         var reviewEffects = new ReviewEffects(directory, nanos);
         var configChanges = new ConfigChanges(
                 configProposer,
+                new ChangeQueue(replica, config.node(), node.facts()::unavailable, nanos),
                 new ApplicationGate(configChecker, nanos),
                 new ChangeCensus(directory, config.sealingKeys()),
                 nanos);
@@ -270,7 +272,7 @@ public final class Routes implements Protocol {
                         exposures,
                         node.internal(),
                         node.environment().epochMillis()),
-                new ConfigSchemaResource(configChecker, nanos),
+                new ConfigSchemaResource(configChanges),
                 new InternalResource(node.internal()),
                 new SnapshotResource(node.internal()),
                 new LinkResource(node.internal(), gossip.mesh(), access::presumeEnforced),

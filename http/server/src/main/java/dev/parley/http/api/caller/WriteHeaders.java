@@ -145,7 +145,7 @@ public record WriteHeaders(
         request.limits().check(command);
         Submission submission = this == NONE
                 ? Submission.of(command)
-                : new Submission(command, author, idempotency(request, body), fences).withComment(comment);
+                : new Submission(command, author, idempotency(request, body, 0), fences).withComment(comment);
         return withCause(submission, request);
     }
 
@@ -182,15 +182,10 @@ public record WriteHeaders(
      * @param part counted from 0; each has an idempotency key of its own
      */
     public Submission part(Command command, Request request, Bytes body, long part) {
-        // A client's own key has no line feed, so it never equals one of these.
         if (part == 0) {
             return submission(command, request, body);
         }
-        var submission = new Submission(
-                command,
-                author,
-                idempotencyKey.map(key -> new Submission.Idempotency(key + "\n" + part, fingerprint(request, body))),
-                fences);
+        var submission = new Submission(command, author, idempotency(request, body, part), fences);
         return withCause(submission.withComment(comment), request);
     }
 
@@ -206,9 +201,11 @@ public record WriteHeaders(
                 : submission;
     }
 
-    /** Under what the answer to the request is remembered; empty when it has no idempotency key. */
-    public Optional<Submission.Idempotency> idempotency(Request request, Bytes body) {
-        return idempotencyKey.map(key -> new Submission.Idempotency(key, fingerprint(request, body)));
+    /** Under what the answer to one {@link #part} of the request is remembered; empty when the request has no idempotency key. */
+    public Optional<Submission.Idempotency> idempotency(Request request, Bytes body, long part) {
+        // A client's own key has no line feed, so it never equals the key of a later part.
+        return idempotencyKey.map(
+                key -> new Submission.Idempotency(part == 0 ? key : key + "\n" + part, fingerprint(request, body)));
     }
 
     private static Bytes fingerprint(Request request, Bytes body) {

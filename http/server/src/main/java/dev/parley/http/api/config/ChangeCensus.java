@@ -24,7 +24,6 @@ import dev.parley.store.data.MapView;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.rollout.Census;
 import dev.parley.store.rollout.RolloutPlan;
-import dev.parley.store.storage.StateView;
 import dev.parley.store.view.ConfigEntry;
 import java.util.List;
 import java.util.Optional;
@@ -33,24 +32,9 @@ import java.util.Optional;
 public record ChangeCensus(FleetDirectory directory, SealingKeys keys) {
     /** Empty if the change needs no census, or if a node of an older version could not read one. */
     public Optional<Census> take(ApiRequest request, ConfigProposer.Request change) {
-        if (change.plan().isEmpty() && !mayNeedRollout(request, change)) {
-            return Optional.empty();
-        }
         try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), change.timeout()).open(request.replica())) {
             return take(request.caller(), read, change);
         }
-    }
-
-    /** Most changes are neither staged nor protected, and need not wait for the other nodes to find that out. */
-    private static boolean mayNeedRollout(ApiRequest request, ConfigProposer.Request change) {
-        return request.replica()
-                .view()
-                .map(newest -> {
-                    try (StateView view = newest) {
-                        return needsRollout(view, view.position().revision(), change);
-                    }
-                })
-                .orElse(false);
     }
 
     private static boolean needsRollout(MapView view, long revision, ConfigProposer.Request change) {
@@ -60,13 +44,13 @@ public record ChangeCensus(FleetDirectory directory, SealingKeys keys) {
     }
 
     Optional<Census> take(Caller caller, OpenRead read, ConfigProposer.Request change) {
+        if (change.plan().isEmpty() && !needsRollout(read.view(), read.revision(), change)) {
+            return Optional.empty();
+        }
         if (!ConfigLevel.isSupportedByAllMembers(read.view(), EntryCodec.LEVEL_OF_TARGETS)) {
             if (change.plan().filter(RolloutPlan::countsInstances).isPresent()) {
                 throw Outcomes.refusal(Replica.Refusal.UPGRADE_UNFINISHED);
             }
-            return Optional.empty();
-        }
-        if (change.plan().isEmpty() && !needsRollout(read.view(), read.revision(), change)) {
             return Optional.empty();
         }
         Census census = new TargetSurvey(read.view(), read.revision(), change.changes(), directory.fleet(read.view()))

@@ -3,13 +3,13 @@ package dev.parley.http.api.config;
 import dev.parley.coordination.config.ConfigChecker.Fault;
 import dev.parley.coordination.config.ConfigProposer;
 import dev.parley.coordination.config.ConfigProposer.Agreement;
-import dev.parley.coordination.secret.SealedText;
+import dev.parley.coordination.config.queue.ChangeQueue;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.WriteHeaders;
 import dev.parley.http.api.instance.TargetJson;
-import dev.parley.http.api.read.ReadLevel;
+import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.RouteRights;
 import dev.parley.http.api.secret.HistoryRedactor;
@@ -23,9 +23,12 @@ import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.ConfigCommand;
+import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.Outcome;
-import dev.parley.store.command.Submission;
+import dev.parley.store.config.ChangeFootprint;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.LayerPath;
+import dev.parley.store.data.MapView;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.rollout.Census;
@@ -37,7 +40,6 @@ import dev.parley.store.view.ConfigProposal.Verdict;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
@@ -47,7 +49,11 @@ import java.util.function.Predicate;
  * @param nanos a monotonic clock
  */
 public record ConfigChanges(
-        ConfigProposer proposer, ApplicationGate applications, ChangeCensus censuses, LongSupplier nanos) {
+        ConfigProposer proposer,
+        ChangeQueue queue,
+        ApplicationGate applications,
+        ChangeCensus censuses,
+        LongSupplier nanos) {
     public static final String DRY_RUN = "dry_run";
     public static final String EFFECT = "effect";
 
@@ -73,31 +79,52 @@ public record ConfigChanges(
             Bytes content,
             ConfigProposer.Request change,
             List<String> untried) {
-        long start = nanos.getAsLong();
+        var attempts = new ChangeAttempts(this, request, headers, content, change.timeout());
         request.trail().quote(change.comment());
-        validate(request, change);
-        Optional<Census> census = censuses.take(request, change);
-        requireKnownTargets(request.caller(), census, untried);
-        long deadline = start + change.timeout().toNanos();
-        ConfigProposer.Proposed proposed = propose(request, change, start, attempt -> {
-            if (attempt > 0) {
-                requireValid(request.caller(), change);
-            }
-            return applications.admit(
-                    request,
-                    change,
-                    deadline,
-                    command -> headers.part(
-                            EmergencyParameter.apply(request, ChangeCensus.attach(census, untried, command)),
-                            request,
-                            content,
-                            attempt));
-        });
-        try {
-            return requireCommitted(request, change, proposed);
-        } catch (Problem refusal) {
-            throw ChangeObstacles.explained(refusal, request, change, census);
+        requireRights(request.caller(), Verb.WRITE, change);
+        if (dependsOnOtherEntries(change)) {
+            attempts.catchUp();
         }
+        var check = new ReleaseCheck(this, attempts, untried);
+        ConfigProposer.Proposed proposed =
+                attempts.run(new GivenRelease(attempts, check, change)).orElseThrow();
+        try {
+            return awaitApplied(attempts, requireCommitted(request, change.command(), proposed), change.appliedBy());
+        } catch (Problem refusal) {
+            throw check.explained(refusal, change);
+        }
+    }
+
+    private record GivenRelease(ChangeAttempts attempts, ReleaseCheck check, ConfigProposer.Request change)
+            implements ChangeComputation {
+        @Override
+        public ChangeFootprint footprint(MapView view) {
+            return ChangeFootprint.ofValues(view, change.changes());
+        }
+
+        @Override
+        public Optional<Command> compute() {
+            try (OpenRead read = attempts.read()) {
+                return Optional.of(check.command(read, change));
+            }
+        }
+
+        @Override
+        public List<ConfigChange> retained() {
+            return change.changes();
+        }
+    }
+
+    /** Other changes depend only on the schemas of prefixes, which rarely change, so they are checked without catching up first. */
+    private static boolean dependsOnOtherEntries(ConfigProposer.Request change) {
+        return change.plan().isPresent()
+                || change.restores().isPresent()
+                || change.changes().stream()
+                        .anyMatch(wanted -> LayerPath.split(wanted.path()).isPresent());
+    }
+
+    Agreed awaitApplied(ChangeAttempts attempts, Agreed agreed, ConfigProposer.AppliedBy wanted) {
+        return new Agreed(proposer.awaitApplied(agreed.committed(), wanted, attempts.deadline()), agreed.replayed());
     }
 
     static void requireKnownTargets(Caller caller, Optional<Census> census, List<String> untried) {
@@ -108,29 +135,25 @@ public record ConfigChanges(
     }
 
     /**
-     * Checks the caller's permissions and the individual values of a new change.
+     * Checks the caller's permissions and the individual values of a change that is submitted for review.
      *
      * @return the revision at which the change was checked against unsealing, or 0
      */
     public long validate(ApiRequest request, ConfigProposer.Request change) {
         requireRights(request.caller(), Verb.WRITE, change);
         long checkedRevision = UnsealGuard.check(request, change.changes(), change.timeout());
-        if (change.changes().stream().flatMap(wanted -> wanted.json().stream()).anyMatch(SealedText::occursIn)) {
-            // The voters do not check the content of secrets, so this node must know the newest schemas.
-            new ReadLevel(false, 0, Optional.empty(), change.timeout())
-                    .open(request.replica())
-                    .close();
-        }
         requireValid(request.caller(), change);
-        for (String application : ApplicationSchemas.redefinedBy(change.changes())) {
-            SchemaPermission.require(
-                    request.caller(), CommandNeeds.ofApplicationSchema(application, request.caller()::may));
-        }
+        requireSchemaRights(request.caller(), change);
         return checkedRevision;
     }
 
-    public static Agreed requireCommitted(
-            ApiRequest request, ConfigProposer.Request change, ConfigProposer.Proposed proposed) {
+    static void requireSchemaRights(Caller caller, ConfigProposer.Request change) {
+        for (String application : ApplicationSchemas.redefinedBy(change.changes())) {
+            SchemaPermission.require(caller, CommandNeeds.ofApplicationSchema(application, caller::may));
+        }
+    }
+
+    public static Agreed requireCommitted(ApiRequest request, Command command, ConfigProposer.Proposed proposed) {
         if (proposed.agreement() instanceof Agreement.Committed committed) {
             request.trail().completed();
             if (committed.proposal().clearance().filter(Clearance::isRollback).isPresent()) {
@@ -138,27 +161,8 @@ public record ConfigChanges(
             }
             return new Agreed(committed, proposed.replayed());
         }
-        Problem problem = problem(proposed.agreement(), asked(request.caller(), change.command()));
+        Problem problem = problem(proposed.agreement(), asked(request.caller(), command));
         throw proposed.replayed() ? problem.withHeader(Outcomes.REPLAY, "true") : problem;
-    }
-
-    /** Proposes the change again whenever another change has overtaken its check. Such a refusal is final, so no attempt applies twice. */
-    public ConfigProposer.Proposed propose(
-            ApiRequest request, ConfigProposer.Request change, long start, LongFunction<Submission> checkedAttempt) {
-        long deadline = start + change.timeout().toNanos();
-        for (long attempt = 0; ; attempt++) {
-            ConfigProposer.Proposed proposed =
-                    proposer.on(request.replica()).propose(checkedAttempt.apply(attempt), change, start);
-            if (!proposed.needsNewCheck()) {
-                return proposed;
-            }
-            if (nanos.getAsLong() - deadline >= 0) {
-                throw Problem.of(
-                        ProblemType.TIMED_OUT,
-                        "The change timed out because other changes kept modifying the same"
-                                + " applications. Try again.");
-            }
-        }
     }
 
     public static boolean isDryRun(Params params) {

@@ -1,6 +1,5 @@
 package dev.parley.http.api.config;
 
-import dev.parley.coordination.config.ConfigProposer;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.api.caller.WriteHeaders;
 import dev.parley.http.api.config.ConfigChanges.Agreed;
@@ -58,32 +57,17 @@ public final class ConfigReleaseResource implements Resource {
                     .answer(release.proposal(request, params, Optional.empty()), List.of());
         }
         request.trail().describe(ConfigPhrases.release(release.changes()));
-        return agree(
-                agreements,
-                request,
-                params,
-                companions,
-                content,
-                release,
-                release.changes(),
-                json -> ResultWarnings.writeAfterCommit(json, request, release.changes()));
+        Agreed agreed =
+                agreements.agree(request, companions, content, release.proposal(request, params, Optional.empty()));
+        return answer(
+                agreed, release.changes(), json -> ResultWarnings.writeAfterCommit(json, request, release.changes()));
     }
 
     /**
      * @param told those that the answer names
      * @param notes writes further members of the response
      */
-    public static Answer agree(
-            ConfigChanges agreements,
-            ApiRequest request,
-            Params params,
-            WriteHeaders companions,
-            Bytes content,
-            ReleaseBody release,
-            List<ConfigChange> told,
-            Consumer<JsonWriter> notes) {
-        ConfigProposer.Request change = release.proposal(request, params, Optional.empty());
-        Agreed agreed = agreements.agree(request, companions, content, change);
+    public static Answer answer(Agreed agreed, List<ConfigChange> told, Consumer<JsonWriter> notes) {
         JsonWriter json = new JsonWriter(512);
         json.object();
         ConfigChanges.paths(json, told);

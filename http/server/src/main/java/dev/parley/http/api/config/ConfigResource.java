@@ -198,7 +198,7 @@ public final class ConfigResource implements Resource {
         return new ConfigProposer.Request(
                 changes,
                 params.text("quorum").map(ConfigResource::quorum).orElseGet(Quorum.Majority::new),
-                params.text("applied").map(ConfigResource::applied).orElse(AppliedBy.NONE),
+                appliedBy(params),
                 conditions.forWrite(),
                 comment,
                 params.timeout(),
@@ -219,8 +219,8 @@ public final class ConfigResource implements Resource {
         };
     }
 
-    private static AppliedBy applied(String text) {
-        return switch (text) {
+    static AppliedBy appliedBy(Params params) {
+        return switch (params.text("applied").orElse("none")) {
             case "none" -> AppliedBy.NONE;
             case "majority" -> AppliedBy.MAJORITY;
             case "all" -> AppliedBy.ALL;

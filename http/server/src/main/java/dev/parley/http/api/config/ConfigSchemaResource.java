@@ -1,6 +1,5 @@
 package dev.parley.http.api.config;
 
-import dev.parley.coordination.config.ConfigChecker;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.WriteHeaders;
@@ -22,7 +21,9 @@ import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.ConfigCommand;
+import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.Outcome;
+import dev.parley.store.config.ChangeFootprint;
 import dev.parley.store.config.SchemaScope;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
@@ -38,7 +39,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.LongSupplier;
+import java.util.function.LongFunction;
 
 /** {@code /v1/config-schemas/<prefix>}: by which JSON Schema the members judge values. */
 public final class ConfigSchemaResource implements Resource {
@@ -48,11 +49,11 @@ public final class ConfigSchemaResource implements Resource {
             : List.of(Need.of(Verb.READ, AccessKind.CONFIG, new SchemaScope(PathKeys.ofPath(prefix)).writtenRange())));
 
     private final PrefixSchemaCheck check;
-    private final LongSupplier nanos;
+    private final ConfigChanges changes;
 
-    public ConfigSchemaResource(ConfigChecker judge, LongSupplier nanos) {
-        this.check = new PrefixSchemaCheck(judge);
-        this.nanos = nanos;
+    public ConfigSchemaResource(ConfigChanges changes) {
+        this.check = new PrefixSchemaCheck(changes.applications().checker());
+        this.changes = changes;
     }
 
     @Override
@@ -125,30 +126,29 @@ public final class ConfigSchemaResource implements Resource {
         Key prefix = prefixToChange(ctx);
         Params params = request.params(List.of("force", "timeout", EmergencyParameter.NAME));
         boolean force = params.flag("force");
-        long deadline = nanos.getAsLong() + params.timeout().toNanos();
+        Duration timeout = params.timeout();
         Conditions conditions = Conditions.of(request);
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(Limits.VALUE_BYTES_MAX);
         Bytes schema = JsonReader.written(request, content, Limits.VALUE_BYTES_MAX);
         PrefixSchemaCheck.requireReadable(request.caller(), prefix);
         check.requireWellFormed(schema, "");
-        for (long attempt = 0; ; attempt++) {
-            Duration left = Duration.ofNanos(Math.max(0, deadline - nanos.getAsLong()));
-            long judged = force ? 0 : judge(request, prefix, schema, left);
-            Command command = EmergencyParameter.apply(
-                    request, conditions.before(new ConfigCommand.PutSchema(prefix, schema, judged)));
-            Result result = request.replica().submit(companions.part(command, request, content, attempt), left);
-            boolean again = Outcomes.first(result) instanceof Result.Decided(Outcome.Superseded changed, long at)
-                    && deadline - nanos.getAsLong() > 0;
-            if (!again) {
-                return Outcomes.answer(result, ConfigChanges.asked(request.caller(), command));
-            }
+        var attempts = new ChangeAttempts(changes, request, companions, content, timeout);
+        if (!force) {
+            attempts.catchUp();
         }
+        LongFunction<Command> checkedAt = revision -> EmergencyParameter.apply(
+                request, conditions.before(new ConfigCommand.PutSchema(prefix, schema, revision)));
+        Result result = attempts.runWithoutVote(ChangeComputation.of(
+                ChangeFootprint.ofSchema(prefix),
+                List.of(new ConfigChange(prefix, Optional.of(schema))),
+                () -> checkedAt.apply(force ? 0 : judge(request, attempts, prefix, schema))));
+        return Outcomes.answer(result, ConfigChanges.asked(request.caller(), checkedAt.apply(0)));
     }
 
     /** @return the revision as of which every value holds */
-    private long judge(ApiRequest request, Key prefix, Bytes schema, Duration timeout) {
-        try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), timeout).open(request.replica())) {
+    private long judge(ApiRequest request, ChangeAttempts attempts, Key prefix, Bytes schema) {
+        try (OpenRead read = attempts.read()) {
             check.requireSatisfied(read, request.caller(), prefix, schema, Set.of());
             return Math.max(1, read.revision());
         }

@@ -9,6 +9,9 @@
  * checks that they agree. {@code ConfigArchive} keeps old versions of the configuration beyond compaction. See also
  * {@code docs/reference/layers.md} and {@code docs/reference/secrets.md}.
  *
+ * <p><b>Every change</b> is a {@code ChangeComputation}, which {@code ChangeAttempts} runs in its turn, and runs again if
+ * {@code CommitGuard} finds that another change came first.
+ *
  * <p><b>The schema of a whole service</b> is checked by {@code ApplicationCheck} on the node that proposes a change.
  * {@code ApplicationSchemas} makes every node refuse the proposal if a checked layer changes before the commit.
  */

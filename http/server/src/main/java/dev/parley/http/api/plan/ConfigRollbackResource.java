@@ -1,13 +1,15 @@
 package dev.parley.http.api.plan;
 
+import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.WriteHeaders;
+import dev.parley.http.api.config.ChangeAttempts;
+import dev.parley.http.api.config.ComputedRelease;
 import dev.parley.http.api.config.ConfigChanges;
 import dev.parley.http.api.config.ConfigPhrases;
 import dev.parley.http.api.config.ConfigReleaseResource;
 import dev.parley.http.api.config.ConfigResource;
 import dev.parley.http.api.config.ReleaseBody;
-import dev.parley.http.api.config.ResultWarnings;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;
@@ -21,21 +23,16 @@ import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
-import dev.parley.http.plan.PlanWarning;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
-import dev.parley.store.command.Submission;
+import dev.parley.store.command.ConfigScope;
 import dev.parley.store.data.Bytes;
-import dev.parley.store.view.ConfigProposal;
-import dev.parley.store.view.ConfigProposals;
 import io.javalin.http.Context;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** {@code /v1/config-rollbacks}: gives a path or prefix the values of an earlier revision, and can abort the roll-outs within it. */
@@ -116,47 +113,38 @@ public final class ConfigRollbackResource implements Resource {
             JsonObject body,
             Rollback rollback,
             RolloutAborts aborts) {
-        List<ConfigChange> changes;
-        List<PlanWarning> warnings = new ArrayList<>();
-        RolloutList rollouts;
-        long revision;
-        try (OpenRead read = newest(request, params.timeout())) {
-            var planning = new Planning(request, read);
-            revision = read.revision();
-            changes = proposedBefore(read, headers.idempotency(request, content))
-                    .orElseGet(() -> rollback.changes(planning));
-            if (!changes.isEmpty() || aborts.done().isEmpty()) {
-                warnings.addAll(rollback.warnings(planning, changes));
+        var attempts = new ChangeAttempts(agreements, request, headers, content, params.timeout());
+        var notes = new RollbackNotes(request, rollback, aborts);
+        var scope = new ConfigScope(body.has("prefix"), rollback.range().start());
+        var release = new ComputedRelease(agreements, attempts, scope, read -> {
+            List<ConfigChange> changes = rollback.changes(new Planning(request, read));
+            notes.collect(read, changes);
+            return changes.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(ReleaseBody.read(request, body, changes)
+                            .restoring(rollback.revision())
+                            .proposal(request, params, Optional.empty()));
+        });
+        return switch (release.commit(params)) {
+            case ComputedRelease.Ending.Unchanged(long revision, boolean replayed) -> {
+                request.trail().describe(phrase(rollback) + effects(List.of(), aborts));
+                JsonWriter json = new JsonWriter(64).object();
+                ConfigChanges.paths(json, List.of());
+                (replayed ? notes.ofReplay(attempts, List.of()) : notes).write(json);
+                Answer answer = Answer.json(
+                                200, json.name("revision").number(revision).end())
+                        .revision(revision);
+                yield replayed ? answer.header(Outcomes.REPLAY, "true") : answer;
             }
-            warnings.addAll(ResultWarnings.of(request, read, changes, true));
-            rollouts =
-                    new RolloutList(aborts.done(), rollback.rollouts(planning).all());
-        }
-        Consumer<JsonWriter> notes = json -> {
-            if (!rollouts.all().isEmpty()) {
-                rollouts.write(json, request.caller());
-            }
-            if (!warnings.isEmpty()) {
-                ResultWarnings.write(json, warnings);
+            case ComputedRelease.Ending.Released(ConfigChanges.Agreed agreed, List<ConfigChange> changes) -> {
+                request.trail().describe(phrase(rollback) + effects(changes, aborts));
+                List<ConfigChange> visible = changes.stream()
+                        .filter(change -> request.caller().may(Need.of(Verb.READ, AccessKind.CONFIG, change.path())))
+                        .toList();
+                yield ConfigReleaseResource.answer(
+                        agreed, visible, (agreed.replayed() ? notes.ofReplay(attempts, changes) : notes)::write);
             }
         };
-        String done = phrase(rollback) + effects(changes, aborts);
-        if (changes.isEmpty()) {
-            request.trail().describe(done);
-            JsonWriter json = new JsonWriter(64).object();
-            ConfigChanges.paths(json, changes);
-            notes.accept(json);
-            return Answer.json(200, json.name("revision").number(revision).end())
-                    .revision(revision);
-        }
-        List<ConfigChange> visible = changes.stream()
-                .filter(change -> request.caller().may(Need.of(Verb.READ, AccessKind.CONFIG, change.path())))
-                .toList();
-        ReleaseBody release = ReleaseBody.read(request, body, changes).restoring(rollback.revision());
-        Answer answer =
-                ConfigReleaseResource.agree(agreements, request, params, headers, content, release, visible, notes);
-        request.trail().describe(done);
-        return answer;
     }
 
     private static String phrase(Rollback rollback) {
@@ -173,11 +161,5 @@ public final class ConfigRollbackResource implements Resource {
         return AuditText.list(aborts.done().stream()
                 .map(rollout -> "roll-out " + rollout.id())
                 .toList());
-    }
-
-    /** Once a rollback is committed, nothing differs any more, but a repetition of its request must still get the first response. */
-    private static Optional<List<ConfigChange>> proposedBefore(OpenRead read, Optional<Submission.Idempotency> sent) {
-        return sent.flatMap(request -> ConfigProposals.proposedBy(read.view(), request))
-                .map(ConfigProposal::changes);
     }
 }

@@ -26,7 +26,6 @@ import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.command.Command;
-import dev.parley.store.command.ConfigCommand.ProposeChecked;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ReviewCommand;
 import dev.parley.store.command.ReviewedChange;
@@ -37,14 +36,12 @@ import dev.parley.store.config.ReviewCheck;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.replica.Replica.Result;
-import dev.parley.store.view.ApplicationSchemas;
 import dev.parley.store.view.ConfigProposal;
 import dev.parley.store.view.Reviews;
 import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 /** {@code /v1/config-reviews}: releases and roll-outs that wait for the approval of other users. */
@@ -126,24 +123,20 @@ public final class ConfigReviewResource implements Resource {
     private Answer approve(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
         Duration timeout = request.onlyTimeout();
-        long start = changes.nanos().getAsLong();
         ReviewSubmissions submissions = submissions(request, timeout);
         long id = idOf(ctx);
         ReviewedChange reviewed = submissions.toApprove(id);
         String approval = phrase("approve", id, reviewed);
         request.trail().describe(approval);
         request.trail().quote(reviewed.comment());
-        Optional<ProposeChecked> entries = reviewed.toPropose();
-        if (entries.isEmpty()) {
-            return approveSchemas(request, timeout, start, attempt -> submissions.approval(id, attempt));
-        }
-        ConfigProposer.Request change = ConfigProposer.Request.of(entries.get(), timeout);
-        ConfigProposer.Proposed proposed =
-                changes.propose(request, change, start, attempt -> submissions.approval(id, attempt));
+        Command asked = reviewed.toPropose()
+                .map(entries -> ConfigProposer.Request.of(entries, timeout).command())
+                .orElseGet(() -> new ReviewCommand.ApproveReview(id, 0, timeout.toMillis()));
+        ConfigProposer.Proposed proposed = submissions.approve(id, reviewed);
         if (proposed.agreement() instanceof ConfigProposer.Agreement.NotProposed(Result result)) {
-            return answer(request, 200, result, change.command(), timeout);
+            return answer(request, 200, result, asked, timeout);
         }
-        ConfigChanges.Agreed agreed = ConfigChanges.requireCommitted(request, change, proposed);
+        ConfigChanges.Agreed agreed = ConfigChanges.requireCommitted(request, asked, proposed);
         ConfigProposal proposal = agreed.committed().proposal();
         request.trail()
                 .describe(approval
@@ -151,23 +144,6 @@ public final class ConfigReviewResource implements Resource {
                                 ? ", starting roll-out " + proposal.id()
                                 : ", publishing the change"));
         return show(request, 200, id, agreed.committed().revision(), agreed.replayed(), timeout);
-    }
-
-    /** A review without entries makes no proposal, so its outcome is final at once. */
-    private Answer approveSchemas(ApiRequest request, Duration timeout, long start, LongFunction<Submission> approval) {
-        for (long attempt = 0; ; attempt++) {
-            Submission submission = approval.apply(attempt);
-            Result result = request.replica().submit(submission, timeout);
-            if (!(Outcomes.first(result) instanceof Result.Decided(Outcome outcome, long revision))
-                    || !outcome.equals(ApplicationSchemas.CHECK_OUTDATED)) {
-                return answer(request, 200, result, submission.command(), timeout);
-            }
-            if (changes.nanos().getAsLong() - start >= timeout.toNanos()) {
-                throw Problem.of(
-                        ProblemType.TIMED_OUT,
-                        "The approval timed out because other changes kept modifying the same paths. Try again.");
-            }
-        }
     }
 
     private Answer reject(Context ctx) {

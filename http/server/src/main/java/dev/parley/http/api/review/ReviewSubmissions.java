@@ -5,7 +5,9 @@ import dev.parley.coordination.config.HealthQueries;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.WriteHeaders;
+import dev.parley.http.api.config.ChangeAttempts;
 import dev.parley.http.api.config.ChangeCensus;
+import dev.parley.http.api.config.ChangeComputation;
 import dev.parley.http.api.config.ConfigChanges;
 import dev.parley.http.api.config.PrefixSchemaCheck;
 import dev.parley.http.api.read.OpenRead;
@@ -13,6 +15,7 @@ import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.rollout.ConfigRolloutResource;
 import dev.parley.http.api.rollout.RolloutBody;
 import dev.parley.http.api.route.ApiRequest;
+import dev.parley.http.api.secret.UnsealGuard;
 import dev.parley.store.access.Verb;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.ConfigCommand.ProposeChecked;
@@ -22,6 +25,7 @@ import dev.parley.store.command.ReviewCommand;
 import dev.parley.store.command.ReviewedChange;
 import dev.parley.store.command.SchemaEdit;
 import dev.parley.store.command.Submission;
+import dev.parley.store.config.ChangeFootprint;
 import dev.parley.store.config.ConfigLevel;
 import dev.parley.store.config.ReviewCheck;
 import dev.parley.store.data.Bytes;
@@ -29,13 +33,13 @@ import dev.parley.store.data.Key;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.rollout.Census;
 import dev.parley.store.rollout.RolloutPlan;
-import dev.parley.store.view.RememberedAnswers;
 import dev.parley.store.view.Review;
 import dev.parley.store.view.ReviewNeeds;
 import dev.parley.store.view.Reviews;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /** Checks what the state machine cannot check before a review is opened or approved, and builds the submission. One for each request. */
@@ -84,8 +88,13 @@ final class ReviewSubmissions {
         var change = new ReviewedChange(
                 Optional.of(staged.commandCheckedAt(checkedAt)), body.schemas(), body.comment(), Optional.empty());
         Command open = ChangeCensus.attach(census, List.of(), openingCommand(change));
-        return changes.applications()
-                .admit(request, staged, deadline, checked -> headers.submission(open, request, content));
+        try (OpenRead read = readNewest()) {
+            // A repeated request gets its first answer, even if its change would be invalid by now.
+            if (!headers.isAnswered(request.caller(), read.view())) {
+                changes.applications().requireSchemas(request, read, staged, deadline, OptionalLong.empty());
+            }
+        }
+        return headers.submission(open, request, content);
     }
 
     /** The permissions come first, because what is wrong with the values reveals them. */
@@ -139,37 +148,44 @@ final class ReviewSubmissions {
         }
     }
 
-    /**
-     * Checks the review against the newest state, because schemas, other layers and metrics may have changed since it was opened.
-     *
-     * @param attempt counted from 0; the state machine asks for another one if a change overtakes this check
-     */
-    Submission approval(long id, long attempt) {
+    /** Approves the review, and has the members vote if that approval was the last one. */
+    ConfigProposer.Proposed approve(long id, ReviewedChange change) {
+        var attempts = new ChangeAttempts(changes, request, headers, Bytes.EMPTY, timeout);
+        attempts.catchUp();
+        return attempts.run(
+                        ChangeComputation.of(ChangeFootprint.ofReview(change), change.changes(), () -> approval(id)))
+                .orElseThrow();
+    }
+
+    /** Checks the review against the newest state, because schemas, other layers and metrics may have changed since it was opened. */
+    private Command approval(long id) {
         ReviewedChange change;
         long checkedAt;
         try (OpenRead read = readNewest()) {
             ReviewCheck check = ReviewJson.find(request.caller(), read, id);
             if (refusal(read, check).orElse(null) instanceof Outcome.Refused refusal) {
-                return repetition(read, approval(id, attempt, 0, Optional.empty()))
-                        .orElseThrow(() -> Outcomes.problem(refusal, read.revision(), Outcomes.Asked.NOTHING));
+                throw Outcomes.problem(refusal, read.revision(), Outcomes.Asked.NOTHING);
             }
             change = check.change();
             checkedAt = read.revision();
             requireSatisfied(read, change);
         }
+        Command approve = new ReviewCommand.ApproveReview(id, checkedAt, timeout.toMillis());
         Optional<ProposeChecked> stored = change.toPropose();
         if (stored.isEmpty()) {
-            return approval(id, attempt, checkedAt, Optional.empty());
+            return approve;
         }
         ConfigProposer.Request entries = ConfigProposer.Request.of(stored.get(), timeout);
         Optional<Census> census = changes.censuses().take(request, entries);
         assuming(change.schemas()).requireValid(request.caller(), entries);
         requireHealthy(entries);
         long openedAt = stored.get().checkedRevision() > 0 ? stored.get().checkedRevision() : id;
-        return changes.applications()
-                // This check reads a later state than that of the effect, so the earlier revision stands for both.
-                .admitReviewed(
-                        request, entries, openedAt, deadline, checked -> approval(id, attempt, checkedAt, census));
+        // These checks read a later state than that of the effect, so the earlier revision stands for both.
+        try (OpenRead read = readNewest()) {
+            changes.applications().requireSchemas(request, read, entries, deadline, OptionalLong.empty());
+            UnsealGuard.checkReviewed(request.caller(), read, entries.changes(), openedAt);
+        }
+        return ChangeCensus.attach(census, List.of(), approve);
     }
 
     private Optional<Outcome> refusal(OpenRead read, ReviewCheck check) {
@@ -177,20 +193,6 @@ final class ReviewSubmissions {
                 .or(() -> effects.hasChanged(request, read, check, deadline)
                         ? Optional.of(new Outcome.ReviewOutdated(check.review().id(), false))
                         : Optional.empty());
-    }
-
-    /** A repeated request is not refused, because it must get its first answer. */
-    private Optional<Submission> repetition(OpenRead read, Submission submission) {
-        return submission
-                .idempotency()
-                .filter(sent ->
-                        RememberedAnswers.has(read.view(), request.caller().scoped(sent.key())))
-                .map(answered -> submission);
-    }
-
-    private Submission approval(long id, long attempt, long checkedAt, Optional<Census> census) {
-        Command approve = new ReviewCommand.ApproveReview(id, checkedAt, timeout.toMillis());
-        return headers.part(ChangeCensus.attach(census, List.of(), approve), request, Bytes.EMPTY, attempt);
     }
 
     /** Checks the values that stay against the new schemas. */
@@ -206,7 +208,11 @@ final class ReviewSubmissions {
 
     private ConfigChanges assuming(List<SchemaEdit> schemas) {
         return new ConfigChanges(
-                changes.proposer().assuming(schemas), changes.applications(), changes.censuses(), changes.nanos());
+                changes.proposer().assuming(schemas),
+                changes.queue(),
+                changes.applications(),
+                changes.censuses(),
+                changes.nanos());
     }
 
     private void requireHealthy(ConfigProposer.Request change) {

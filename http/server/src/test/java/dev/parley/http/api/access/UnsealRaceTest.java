@@ -6,15 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.parley.http.server.HttpReply;
-import dev.parley.http.server.TestServer;
-import dev.parley.store.command.Submission;
-import dev.parley.store.replica.Replica;
-import dev.parley.store.replica.SingleNode;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,12 +22,8 @@ final class UnsealRaceTest {
     private static final String PLAIN = "'changes':[{'path':'orders/prod/db/password','value':'plain'}]";
     private static final String STAGES = "'stages':[{'percent':10,'for':'1h'}]";
 
-    private final SingleNode node = SingleNode.start();
-
-    /** Runs between the checks of Dora's next request and its submission. */
-    private final AtomicReference<Runnable> overtaking = new AtomicReference<>(() -> {});
-
-    private final EnforcedServer server = new EnforcedServer(TestServer.start(overtakenReplica(), System::nanoTime));
+    private final OvertakenServer nodes = new OvertakenServer();
+    private final EnforcedServer server = nodes.server();
     private final String root = server.root();
     private final String dora = server.user("dora", "read config *", "write config *", "read secret *");
     private final String sealed = ok(root, "POST /v1/config-seals {'layer':'orders/prod/','value':'hunter2'}")
@@ -43,20 +32,7 @@ final class UnsealRaceTest {
 
     @AfterEach
     void stop() {
-        server.close();
-        node.close();
-    }
-
-    private Replica overtakenReplica() {
-        node.useNewestFormat();
-        InvocationHandler handler = (proxy, method, arguments) -> {
-            if (method.getName().equals("submit")
-                    && ((Submission) arguments[0]).user().equals("dora")) {
-                overtaking.getAndSet(() -> {}).run();
-            }
-            return method.invoke(node.replica(), arguments);
-        };
-        return (Replica) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Replica.class}, handler);
+        nodes.close();
     }
 
     private HttpReply send(String user, String request) {
@@ -75,7 +51,7 @@ final class UnsealRaceTest {
     }
 
     private void overtakeWith(String request) {
-        overtaking.set(() -> ok(root, request));
+        nodes.overtakeWith(request);
     }
 
     @ParameterizedTest

@@ -1,0 +1,151 @@
+package dev.parley.coordination.config.queue;
+
+import dev.parley.store.command.Command;
+import dev.parley.store.command.ComputedChange;
+import dev.parley.store.config.ChangeFootprint;
+import dev.parley.store.replica.Replica.Refusal;
+import dev.parley.store.view.ConfigProposal;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/** The place of one change in the {@link ChangeQueue}, through all of its attempts. Only the request's thread uses it. */
+public final class ChangeTurn implements AutoCloseable {
+    private static final Duration LENGTH_MIN = Duration.ofSeconds(1);
+    private static final Duration LENGTH_MAX = Duration.ofSeconds(30);
+
+    /** A turn must hold two attempts, because changes that began before its reservation can overtake the first. The rest is a margin. */
+    private static final int ATTEMPTS_PER_TURN = 4;
+
+    private final ChangeQueue queue;
+    private final long latestStart;
+    private final Runnable beforeWait;
+    private LocalChangeOrder.@Nullable Place place;
+    private OptionalLong reservation = OptionalLong.empty();
+    private OptionalLong attemptStart = OptionalLong.empty();
+    private long end;
+    private long proposal;
+
+    ChangeTurn(ChangeQueue queue, long latestStart, Runnable beforeWait) {
+        this.queue = queue;
+        this.latestStart = latestStart;
+        this.beforeWait = beforeWait;
+    }
+
+    /**
+     * Waits until the change may make an attempt. Each further call means that the previous attempt was overtaken.
+     *
+     * @return why the change gets no turn
+     */
+    public Optional<Refusal> await(ChangeFootprint footprint) {
+        Optional<Refusal> refusal = attemptStart.isEmpty() ? acquire(footprint, LENGTH_MIN) : reacquire(footprint);
+        attemptStart = OptionalLong.of(now());
+        return refusal;
+    }
+
+    private Optional<Refusal> reacquire(ChangeFootprint footprint) {
+        queue.absentVoters.forget(proposal);
+        if (now() - latestStart >= 0) {
+            return Optional.of(Refusal.TIMED_OUT);
+        }
+        // Without reservations, a change can lose again and again, and must not block its node meanwhile.
+        if (place == null || isOver() || !place.footprint.equals(footprint) || !queue.cluster.isAvailable()) {
+            release();
+        }
+        long length = LENGTH_MIN.toNanos() + ATTEMPTS_PER_TURN * (now() - attemptStart.orElseThrow());
+        return reservation.isPresent()
+                ? Optional.empty()
+                : acquire(footprint, Duration.ofNanos(Math.min(length, LENGTH_MAX.toNanos())));
+    }
+
+    private Optional<Refusal> acquire(ChangeFootprint footprint, Duration length) {
+        LocalChangeOrder.Place own =
+                place != null ? place : queue.local.enter(footprint).orElse(null);
+        if (own == null) {
+            return Optional.of(Refusal.QUEUE_FULL);
+        }
+        place = own;
+        Optional<Refusal> refusal =
+                own.wasFirst && !isContested(footprint) ? Optional.empty() : waitInLine(own, length);
+        end = now() + length.toNanos();
+        own.holdUntil(OptionalLong.of(end));
+        return refusal;
+    }
+
+    private boolean isContested(ChangeFootprint footprint) {
+        return attemptStart.isPresent() ? queue.cluster.isAvailable() : queue.cluster.hasConflict(footprint);
+    }
+
+    private Optional<Refusal> waitInLine(LocalChangeOrder.Place own, Duration length) {
+        if (!queue.waitingRoom.tryAcquire()) {
+            return Optional.of(Refusal.QUEUE_FULL);
+        }
+        try {
+            beforeWait.run();
+            own.holdUntil(OptionalLong.empty());
+            if (!own.awaitFront(latestStart) || now() - latestStart >= 0) {
+                return Optional.of(Refusal.TIMED_OUT);
+            }
+            return isContested(own.footprint) ? awaitOtherNodes(own.footprint, length) : Optional.empty();
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            return Optional.of(Refusal.STOPPING);
+        } finally {
+            queue.waitingRoom.release();
+        }
+    }
+
+    private Optional<Refusal> awaitOtherNodes(ChangeFootprint footprint, Duration length) {
+        // Changes that invalidate nothing run in parallel, so their reservations would fill the list.
+        if (attemptStart.isEmpty() && footprint.invalidates().isEmpty()) {
+            return queue.cluster.awaitFront(reservation, footprint, latestStart);
+        }
+        reservation = OptionalLong.of(queue.cluster.nextNumber());
+        return queue.cluster
+                .reserve(reservation.getAsLong(), footprint, length, latestStart)
+                .or(() -> queue.cluster.awaitFront(reservation, footprint, latestStart));
+    }
+
+    /** Ties the reservation, if there is one, to the command of the current attempt. */
+    public Command enclose(Command command) {
+        return reservation.isPresent()
+                ? new ComputedChange.UnderReservation(reservation.getAsLong(), (Command.ClientCommand) command)
+                : command;
+    }
+
+    /** Called repeatedly while the members vote on the current attempt. */
+    public void stillPending(ConfigProposal pending) {
+        if (attemptStart.isPresent() && isOver()) {
+            queue.absentVoters.forget(proposal);
+            proposal = pending.id();
+            queue.absentVoters.overdue(pending);
+        }
+        if (place != null && (isOver() || queue.absentVoters.areNeededBy(pending))) {
+            release();
+        }
+    }
+
+    private boolean isOver() {
+        return now() - end >= 0;
+    }
+
+    private long now() {
+        return queue.nanos.getAsLong();
+    }
+
+    private void release() {
+        if (place != null) {
+            place.leave();
+            place = null;
+        }
+        reservation.ifPresent(queue.cluster::cancel);
+        reservation = OptionalLong.empty();
+    }
+
+    @Override
+    public void close() {
+        queue.absentVoters.forget(proposal);
+        release();
+    }
+}
