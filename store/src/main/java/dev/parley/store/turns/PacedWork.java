@@ -1,5 +1,7 @@
 package dev.parley.store.turns;
 
+import dev.parley.store.turns.TurnDenied.Reason;
+import dev.parley.store.turns.TurnLane.Kind;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.Optional;
@@ -23,6 +25,9 @@ final class PacedWork {
 
     private static final long CLIENT_CHECK_NANOS = Duration.ofMillis(250).toNanos();
 
+    /** Lets tests inspect a thread wherever it might wait for a turn. */
+    static volatile @Nullable Runnable waitObserver;
+
     enum State {
         WITHOUT_TURN,
         WAITING,
@@ -39,26 +44,35 @@ final class PacedWork {
     /** How long the work has run ahead of its caller's other requests. Guarded by the scheduler. */
     long nanosAtHead;
 
+    /** How long the work has run ahead of the other callers in its lane. Guarded by the scheduler. */
+    long nanosInSlice;
+
+    /** Whether the work has had a turn since it last held nothing. The scheduler sets it before {@link #state}. */
+    boolean isHalfDone;
+
     /** Whether the thread is inside {@link #take}, where blocking does not mean that the turn is unused. */
     volatile boolean isTaking;
 
     private final Supplier<Party> party;
     private final BooleanSupplier clientGone;
+    private final Supplier<Duration> timeout;
+    private Kind kind = Kind.READS;
     private int steps;
     private long bytes;
     private long checkedNanos;
     private long clientCheckedNanos;
     private boolean isCommitted;
     private boolean isDenied;
-    private boolean isLong;
+    private boolean hasAskedSincePause;
 
     /** Weak, because a request may last much longer than its reads. */
     private @Nullable WeakReference<Turns.Retained> retained;
 
-    PacedWork(TurnScheduler scheduler, Supplier<Party> party, BooleanSupplier clientGone) {
+    PacedWork(TurnScheduler scheduler, Supplier<Party> party, BooleanSupplier clientGone, Supplier<Duration> timeout) {
         this.scheduler = scheduler;
         this.party = party;
         this.clientGone = clientGone;
+        this.timeout = timeout;
         this.checkedNanos = scheduler.now();
         this.clientCheckedNanos = checkedNanos;
     }
@@ -71,14 +85,20 @@ final class PacedWork {
         return isCommitted;
     }
 
-    /** Whether the request has had a turn, and has not begun its response. */
-    boolean isHalfBuilt() {
-        return isLong && !isCommitted;
+    Kind kind() {
+        return kind;
     }
 
-    /** Assumes that the request keeps what it has read since the last check, and an encoded copy. */
+    private boolean isResponding() {
+        return kind == Kind.DOWNLOADS || kind == Kind.STREAMS;
+    }
+
+    /**
+     * Assumes that the work keeps what it has read since the last check, and an encoded copy. A stream that has read nothing holds only what
+     * its connection has reserved.
+     */
     long heapBytes() {
-        return BASE_BYTES + 2 * bytes;
+        return isResponding() && bytes == 0 && !isHalfDone ? 0 : BASE_BYTES + 2 * bytes;
     }
 
     Optional<Turns.Retained> retained() {
@@ -92,40 +112,82 @@ final class PacedWork {
     }
 
     void step(int size) {
-        if (steps >= STEPS_PER_CHECK || (isHalfBuilt() && state != State.HOLDING)) {
-            if (state == State.HOLDING || scheduler.now() - checkedNanos < IDLE_NANOS) {
-                take();
-            } else {
-                isLong = false;
+        observe();
+        bytes += size; // the item is already in memory
+        isHalfDone |= state == State.HOLDING;
+        if (steps >= STEPS_PER_CHECK || (isHalfDone && !isCommitted && state != State.HOLDING)) {
+            if (isIdle()) {
+                isHalfDone = false;
                 checkedNanos = scheduler.now();
+            } else {
+                awaitTurn();
             }
             steps = 0;
-            bytes = 0;
+            bytes = size;
         }
         steps += 1 + size / BYTES_PER_STEP;
-        bytes += size;
+    }
+
+    private boolean isIdle() {
+        return state != State.HOLDING && scheduler.now() - checkedNanos >= IDLE_NANOS;
     }
 
     void take() {
+        observe();
+        if (!isResponding() && !isHalfDone) {
+            kind = Kind.COMPUTATIONS;
+        }
+        awaitTurn();
+    }
+
+    void pause() {
+        continueStream();
+        boolean isDue = (hasAskedSincePause || steps >= STEPS_PER_CHECK) && !isIdle();
+        awaitEmptyHanded(isDue);
+    }
+
+    /** Waits without holding anything, if a turn is due or if the lane could not afford a wait after the free steps. */
+    void awaitEmptyHanded(boolean isDue) {
+        observe();
+        bytes = 0;
+        isHalfDone = false;
+        if (isDue || (state != State.HOLDING && scheduler.isCrowded(kind))) {
+            awaitTurn();
+            steps = 0;
+        }
+        hasAskedSincePause = false;
+    }
+
+    private static void observe() {
+        Runnable observer = waitObserver;
+        if (observer != null) {
+            observer.run();
+        }
+    }
+
+    private void awaitTurn() {
         if (isDenied) {
             return; // reporting the denial may read the tables, too
         }
         requireClient();
+        boolean isFirstTurn = !isHalfDone && !isCommitted;
         isTaking = true;
         try {
             scheduler.request(this, identify());
-            awaitDecision();
+            awaitDecision(isFirstTurn);
         } finally {
             isTaking = false;
         }
         if (state == State.REFUSED) {
-            throw denial(false);
+            throw denial(Reason.QUEUE_FULL);
         }
-        isLong = true;
+        isHalfDone = true;
+        hasAskedSincePause = true;
         checkedNanos = scheduler.now();
     }
 
-    private void awaitDecision() {
+    private void awaitDecision(boolean mayTimeOut) {
+        long began = scheduler.now();
         boolean interrupted = false;
         try {
             while (state == State.WAITING) {
@@ -136,6 +198,12 @@ final class PacedWork {
                 }
                 interrupted |= Thread.interrupted();
                 requireClient();
+                if (mayTimeOut
+                        && state == State.WAITING
+                        && Duration.ofNanos(scheduler.now() - began).compareTo(timeout.get()) >= 0) {
+                    scheduler.usage().refused();
+                    throw denial(Reason.TIMED_OUT);
+                }
             }
         } finally {
             if (interrupted) {
@@ -149,15 +217,15 @@ final class PacedWork {
         if (!isCommitted && now - clientCheckedNanos >= CLIENT_CHECK_NANOS) {
             clientCheckedNanos = now;
             if (clientGone.getAsBoolean()) {
-                throw denial(true);
+                throw denial(Reason.CLIENT_GONE);
             }
         }
     }
 
-    private TurnDenied denial(boolean isClientGone) {
+    private TurnDenied denial(Reason reason) {
         isDenied = true;
         release();
-        return new TurnDenied(isClientGone);
+        return new TurnDenied(reason);
     }
 
     /** The request now waits for the log or for its client, so it passes its turn on. */
@@ -167,6 +235,18 @@ final class PacedWork {
             isCommitted = true;
             steps = 0;
         }
+    }
+
+    void beginResponse() {
+        commit();
+        if (!isResponding()) {
+            kind = Kind.DOWNLOADS;
+        }
+    }
+
+    void continueStream() {
+        commit();
+        kind = Kind.STREAMS;
     }
 
     void release() {

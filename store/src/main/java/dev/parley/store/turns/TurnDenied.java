@@ -1,17 +1,27 @@
 package dev.parley.store.turns;
 
-/** Ends a request that has had no effect so far, because too much work is waiting or because the client has gone. */
+/** Ends a request that has had no effect so far, and has not begun its response. */
 public final class TurnDenied extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    private final boolean clientGone;
+    public enum Reason {
+        QUEUE_FULL,
+        TIMED_OUT,
+        CLIENT_GONE
+    }
 
-    TurnDenied(boolean clientGone) {
-        super(clientGone ? "the client has gone" : "too much work is waiting for a turn", null, false, false);
-        this.clientGone = clientGone;
+    private final Reason reason;
+
+    TurnDenied(Reason reason) {
+        super("the request got no turn: " + reason, null, false, false);
+        this.reason = reason;
+    }
+
+    public Reason reason() {
+        return reason;
     }
 
     public boolean isClientGone() {
-        return clientGone;
+        return reason == Reason.CLIENT_GONE;
     }
 }

@@ -1,30 +1,35 @@
 package dev.parley.store.turns;
 
 import dev.parley.store.turns.PacedWork.State;
+import dev.parley.store.turns.TurnLane.Kind;
+import dev.parley.store.turns.TurnLane.Waiter;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.SequencedMap;
+import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
- * Hands out turns: round robin between callers, and in order of arrival within a caller. Thread-safe.
+ * Hands out turns. Each kind of work waits in its own {@link TurnLane}, and the lanes that have waiters get equal time. So a check of one
+ * value waits for one slice of a stream, however many streams there are. Thread-safe.
  *
- * <p>A holder is preempted after a time slice if others wait. A preempted request keeps its unfinished response in memory, so the slice
- * doubles with each such request. Many large lists therefore run almost one after the other, instead of all being half built at once.
+ * <p>A holder is preempted after a time slice if others wait in its lane. Preempted work keeps its unfinished result in memory, so the slice
+ * doubles with each such waiter. Many large lists therefore run almost one after the other, instead of all being half built at once.
+ *
+ * <p>Every waiter is charged for its memory. At the limit, requests are refused. Streams and downloads cannot be refused, so their lane
+ * becomes {@linkplain #isCrowded crowded} instead, and further ones wait before they read anything.
  *
  * <p>A holder that blocks, on its client or on a lock for example, does not have to say so. While requests wait, a timer takes the turns of
  * blocked threads back, as Go's runtime does for system calls. So a stalled client holds up nobody, and turns cannot cause a deadlock.
@@ -35,30 +40,25 @@ final class TurnScheduler {
     /** The slice between the requests of one caller, whose short lists should not wait for its own export. */
     static final long OWN_SLICE_NANOS = Duration.ofMillis(50).toNanos();
 
-    private static final int DOUBLINGS_MAX = 10;
-
     /** On JDK 21, a new holder finds no carrier if waiters have pinned all of them. Passing the turn on eventually frees one. */
     private static final long RESUME_NANOS_MAX = Duration.ofMillis(500).toNanos();
 
     private static final Executor TIMER = CompletableFuture.delayedExecutor(2, TimeUnit.MILLISECONDS, Runnable::run);
 
-    /** @param bytes 0 if the request cannot be refused; the limits on connections and on their buffers bound such requests */
-    private record Waiter(PacedWork work, Party party, long sinceNanos, long bytes, boolean isHalfBuilt) {}
-
-    private record Turn(Party party, long sinceNanos, long checkedNanos) {}
+    private record Turn(TurnLane lane, Party party, long checkedNanos) {}
 
     private final int turns;
     private final long waitingBytesMax;
     private final LongSupplier nanos;
     private final TurnUsage usage;
     private final Map<PacedWork, Turn> holders = new HashMap<>();
-    private final SequencedMap<PacedWork, Waiter> waiters = new LinkedHashMap<>();
+    private final Map<PacedWork, Waiter> waiters = new HashMap<>();
+    private final List<TurnLane> lanes =
+            Stream.of(Kind.values()).map(TurnLane::new).toList();
 
-    /** The callers that have waiters, beginning with the one that is served next. */
-    private final SequencedMap<Party, Deque<Waiter>> queues = new LinkedHashMap<>();
+    /** The waiters that have had no effect and have not begun their responses, oldest first. */
+    private final SequencedSet<Waiter> refusable = new LinkedHashSet<>();
 
-    private long waitingBytes;
-    private int halfBuilt;
     private boolean isTimerSet;
 
     TurnScheduler(int turns, long waitingBytesMax, LongSupplier nanos) {
@@ -80,31 +80,62 @@ final class TurnScheduler {
         return waiters.size();
     }
 
+    private TurnLane lane(Kind kind) {
+        return lanes.get(kind.ordinal());
+    }
+
+    /** Whether the lane's waiters hold so much memory that no further work may use its free steps. */
+    boolean isCrowded(Kind kind) {
+        return lane(kind).bytes() > waitingBytesMax / 8;
+    }
+
     /** Lets the work keep its turn, gives it one, queues it or refuses it. The work's state says which. */
     synchronized void request(PacedWork work, Party party) {
-        long now = now();
+        TurnLane lane = lane(work.kind());
         Turn turn = holders.get(work);
-        boolean keepsPlace = work.isHalfBuilt(); // it lost its turn by blocking
+        boolean keepsPlace = work.isHalfDone; // it lost its turn by blocking
+        boolean keepsSlice = false;
         if (turn != null) {
-            usage.worked(turn.party(), now - turn.checkedNanos());
-            holders.put(work, new Turn(party, turn.sinceNanos(), now));
-            work.nanosAtHead += now - turn.checkedNanos();
-            int doublings = work.isCommitted() ? 0 : Math.min(halfBuilt, DOUBLINGS_MAX);
-            boolean ownWait = queues.containsKey(party);
-            boolean othersWait = queues.size() > (ownWait ? 1 : 0);
-            keepsPlace = !ownWait || work.nanosAtHead < OWN_SLICE_NANOS << doublings;
-            if (keepsPlace && (!othersWait || now - turn.sinceNanos() < SLICE_NANOS << doublings)) {
+            charge(work, turn);
+            holders.put(work, new Turn(lane, party, now()));
+            int doublings = work.isHalfDone ? lane.doublings() : 0;
+            keepsPlace = lane.waitersOf(party) == 0 || work.nanosAtHead < OWN_SLICE_NANOS << doublings;
+            keepsSlice = keepsPlace && (!lane.hasOtherThan(party) || work.nanosInSlice < SLICE_NANOS << doublings);
+            if (keepsSlice && !isAhead(lane)) {
                 return;
             }
             endTurn(work);
         }
-        boolean isRefusable = !work.isCommitted();
-        var waiter = new Waiter(work, party, now, isRefusable ? work.heapBytes() : 0, isRefusable && turn != null);
-        enqueue(waiter, keepsPlace);
+        enqueue(new Waiter(work, party, now(), work.heapBytes(), work.isHalfDone), keepsPlace);
+        if (keepsSlice) {
+            lane.moveToFront(party); // or each interruption by another lane would leave more work half done
+        } else {
+            work.nanosInSlice = 0;
+        }
         dispatch();
-        while (waitingBytes > waitingBytesMax) {
+        while (!refusable.isEmpty()
+                && lane(Kind.COMPUTATIONS).bytes() + lane(Kind.READS).bytes() > waitingBytesMax) {
             refuse(newestOfHeaviest());
         }
+    }
+
+    private void charge(PacedWork work, Turn turn) {
+        long worked = now() - turn.checkedNanos();
+        usage.worked(turn.party(), worked);
+        work.nanosAtHead += worked;
+        work.nanosInSlice += worked;
+        turn.lane().usedNanos += worked;
+        long least = Math.min(turn.lane().usedNanos, nextLane().orElse(turn.lane()).usedNanos);
+        lanes.forEach(lane -> lane.usedNanos = Math.max(lane.usedNanos, least)); // an idle lane saves up no time
+    }
+
+    /** Of the lanes that have waiters, the one that has had the least time. */
+    private Optional<TurnLane> nextLane() {
+        return lanes.stream().filter(lane -> !lane.isEmpty()).min(Comparator.comparingLong(lane -> lane.usedNanos));
+    }
+
+    private boolean isAhead(TurnLane lane) {
+        return lane.usedNanos - nextLane().orElse(lane).usedNanos >= SLICE_NANOS;
     }
 
     /** Ends the work's turn, or its wait. */
@@ -121,54 +152,38 @@ final class TurnScheduler {
         work.state = State.WITHOUT_TURN;
         Turn turn = holders.remove(work);
         if (turn != null) {
-            usage.worked(turn.party(), now() - turn.checkedNanos());
-            moveToBack(turn.party());
+            charge(work, turn);
+            turn.lane().moveToBack(turn.party());
         }
     }
 
-    private void moveToBack(Party party) {
-        Deque<Waiter> queue = queues.get(party);
-        if (queue != null) {
-            queues.putLast(party, queue);
+    private void enqueue(Waiter waiter, boolean isFirst) {
+        PacedWork work = waiter.work();
+        lane(work.kind()).add(waiter, isFirst);
+        if (!isFirst) {
+            work.nanosAtHead = 0;
         }
-    }
-
-    private void enqueue(Waiter waiter, boolean first) {
-        Deque<Waiter> queue = queues.computeIfAbsent(waiter.party(), party -> new ArrayDeque<>());
-        if (first) {
-            queue.addFirst(waiter);
-        } else {
-            queue.addLast(waiter);
-            waiter.work().nanosAtHead = 0;
+        waiters.put(work, waiter);
+        if (!work.isCommitted()) {
+            refusable.add(waiter);
         }
-        waiters.put(waiter.work(), waiter);
-        waitingBytes += waiter.bytes();
-        halfBuilt += waiter.isHalfBuilt() ? 1 : 0;
-        waiter.work().state = State.WAITING;
+        work.state = State.WAITING;
     }
 
     private void dequeue(Waiter waiter) {
-        Deque<Waiter> queue = queueOf(waiter);
-        queue.remove(waiter);
-        if (queue.isEmpty()) {
-            queues.remove(waiter.party());
-        }
+        lane(waiter.work().kind()).remove(waiter);
         waiters.remove(waiter.work());
-        waitingBytes -= waiter.bytes();
-        halfBuilt -= waiter.isHalfBuilt() ? 1 : 0;
+        refusable.remove(waiter);
         usage.waited(now() - waiter.sinceNanos());
     }
 
-    private Deque<Waiter> queueOf(Waiter waiter) {
-        return Objects.requireNonNull(queues.get(waiter.party()));
-    }
-
     private void dispatch() {
-        while (holders.size() < turns && !queues.isEmpty()) {
-            Waiter next = queues.firstEntry().getValue().getFirst();
-            long now = now();
-            holders.put(next.work(), new Turn(next.party(), now, now));
-            moveToBack(next.party());
+        while (holders.size() < turns && !waiters.isEmpty()) {
+            TurnLane lane = nextLane().orElseThrow();
+            Waiter next = lane.next();
+            holders.put(next.work(), new Turn(lane, next.party(), now()));
+            lane.moveToBack(next.party());
+            next.work().isHalfDone = true;
             wake(next, State.HOLDING);
         }
         if (!waiters.isEmpty() && !isTimerSet) {
@@ -192,13 +207,14 @@ final class TurnScheduler {
 
     private Waiter newestOfHeaviest() {
         Map<Party, Long> bytesByOrigin = new HashMap<>();
-        waiters.values().forEach(waiter -> bytesByOrigin.merge(waiter.party().origin(), waiter.bytes(), Long::sum));
+        refusable.forEach(waiter -> bytesByOrigin.merge(waiter.party().origin(), waiter.bytes(), Long::sum));
         Party heaviest = Collections.max(bytesByOrigin.entrySet(), Map.Entry.comparingByValue())
                 .getKey();
-        return waiters.reversed().values().stream()
-                .filter(waiter -> waiter.bytes() > 0 && waiter.party().origin().equals(heaviest))
-                .max(Comparator.comparingInt((Waiter waiter) -> queueOf(waiter).size())
-                        .thenComparing(waiter -> !waiter.isHalfBuilt()))
+        return refusable.reversed().stream()
+                .filter(waiter -> waiter.party().origin().equals(heaviest))
+                .max(Comparator.comparingInt(
+                                (Waiter waiter) -> lane(waiter.work().kind()).waitersOf(waiter.party()))
+                        .thenComparing(waiter -> !waiter.isHalfDone()))
                 .orElseThrow();
     }
 
@@ -210,9 +226,7 @@ final class TurnScheduler {
                 endTurn(work);
             }
         });
-        if (waitingBytes > 0) { // Thousands of streams may be waiting, and none of those can be refused.
-            limitRetained();
-        }
+        limitRetained();
         dispatch();
     }
 
@@ -223,9 +237,9 @@ final class TurnScheduler {
     private void limitRetained() {
         Set<Turns.Retained> counted = Collections.newSetFromMap(new IdentityHashMap<>());
         long bytes = 0;
-        for (Waiter waiter : List.copyOf(waiters.reversed().values())) {
+        for (Waiter waiter : List.copyOf(refusable.reversed())) {
             Turns.Retained memory = waiter.work().retained().orElse(null);
-            if (waiter.bytes() == 0 || memory == null || counted.contains(memory)) {
+            if (memory == null || counted.contains(memory)) {
                 continue;
             }
             // The newest two are probably the store's active and frozen memtable, which cost nothing extra.

@@ -1,6 +1,8 @@
 package dev.parley.store.turns;
 
 import dev.parley.store.data.MemoryBudget;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -10,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The turns of one node. The static methods concern the work on the current thread, and do nothing outside {@link #run}. Thread-safe. */
 public final class Turns {
+    public static final Duration NO_TIMEOUT = ChronoUnit.FOREVER.getDuration();
+
     private static final String PARALLELISM = "jdk.virtualThreadScheduler.parallelism";
     private static final ThreadLocal<@Nullable PacedWork> CURRENT = new ThreadLocal<>();
 
@@ -49,9 +53,13 @@ public final class Turns {
         return scheduler.waiting();
     }
 
-    /** Runs a request on the current thread, which must be virtual. Only that thread calls the suppliers. */
-    public void run(Supplier<Party> party, BooleanSupplier clientGone, Runnable request) {
-        run(new PacedWork(scheduler, party, clientGone), request);
+    /**
+     * Runs a request on the current thread, which must be virtual. Only that thread calls the suppliers.
+     *
+     * @param timeout how long the request may wait for its first turn
+     */
+    public void run(Supplier<Party> party, BooleanSupplier clientGone, Supplier<Duration> timeout, Runnable request) {
+        run(new PacedWork(scheduler, party, clientGone, timeout), request);
     }
 
     private static void run(PacedWork work, Runnable task) {
@@ -77,8 +85,8 @@ public final class Turns {
         TurnScheduler scheduler = request.scheduler;
         Party party = request.identify();
         return task -> {
-            PacedWork work = new PacedWork(scheduler, () -> party, () -> false);
-            work.commit();
+            PacedWork work = new PacedWork(scheduler, () -> party, () -> false, () -> NO_TIMEOUT);
+            work.continueStream();
             run(work, task);
         };
     }
@@ -138,6 +146,35 @@ public final class Turns {
         PacedWork work = current();
         if (work != null) {
             work.commit();
+        }
+    }
+
+    /** As {@link #commit}, for a response that may read more while it is sent. Such responses do not hold up other requests. */
+    public static void beginResponse() {
+        PacedWork work = current();
+        if (work != null) {
+            work.beginResponse();
+        }
+    }
+
+    /** As {@link #beginResponse}, before the response allocates its buffers. Waits for a turn if there is no memory to wait with them. */
+    public static void beginDownload() {
+        PacedWork work = current();
+        if (work != null) {
+            work.beginResponse();
+            work.awaitEmptyHanded(false);
+        }
+    }
+
+    /**
+     * Declares that the current stream is about to make its next message, and holds only memory that is charged elsewhere. The stream waits
+     * here if it needs a turn, and is never denied from now on. Every stream that can stay busy indefinitely must pause, because only a few
+     * streams may be between two pauses at once.
+     */
+    public static void pause() {
+        PacedWork work = current();
+        if (work != null) {
+            work.pause();
         }
     }
 

@@ -11,6 +11,7 @@
  *
  * <p>Any read of the tables may therefore wait, or throw {@link dev.parley.store.turns.TurnDenied}. Code that reads them inside
  * {@code synchronized}, where JDK 21 cannot unmount a thread, or under a lock that short requests need, must use {@code Turns.exempt}.
+ * The tests' {@code LockedWaitCheck} enforces this.
  */
 @NullMarked
 package dev.parley.store.turns;

@@ -28,7 +28,8 @@ final class PacedReadsTest {
     private static boolean takesTurn(Runnable read) {
         Turns turns = new Turns(1, 0, () -> 0);
         CompletableFuture.runAsync(
-                        () -> turns.run(() -> Party.ofUser("ann"), () -> false, read), Thread::startVirtualThread)
+                        () -> turns.run(() -> Party.ofUser("ann"), () -> false, () -> Turns.NO_TIMEOUT, read),
+                        Thread::startVirtualThread)
                 .join();
         return turns.usage().recent().isPresent();
     }

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -32,7 +33,7 @@ final class TurnSchedulerTest {
     }
 
     private PacedWork create(Party party) {
-        PacedWork work = new PacedWork(scheduler, () -> party, () -> false);
+        PacedWork work = new PacedWork(scheduler, () -> party, () -> false, () -> Turns.NO_TIMEOUT);
         work.isTaking = true; // so the state of the test's thread does not matter
         all.add(work);
         return work;
@@ -116,6 +117,56 @@ final class TurnSchedulerTest {
         scheduler.request(committed, GREEDY);
         assertEquals(State.WAITING, committed.state);
         assertEquals(State.REFUSED, arrive(GREEDY).state);
+    }
+
+    private PacedWork arriveAsStream(Party party) {
+        PacedWork work = create(party);
+        work.continueStream();
+        scheduler.request(work, party);
+        return work;
+    }
+
+    private long halfDone() {
+        return all.stream().filter(work -> work.isHalfDone).count();
+    }
+
+    @Test
+    void aRequestWaitsForOneSliceBehindThousandsOfStreams() {
+        IntStream.rangeClosed(1, 3_000).forEach(port -> arriveAsStream(Party.ofConnection("10.0.0.1", port)));
+        IntStream.range(0, 100).forEach(i -> workFor(TurnScheduler.SLICE_NANOS));
+        List<PacedWork> interrupted = in(State.HOLDING);
+        PacedWork check = arrive(Party.ofConnection("10.0.0.1", 5_000));
+        workFor(TurnScheduler.SLICE_NANOS);
+        assertEquals(State.HOLDING, check.state);
+        workFor(2 * TurnScheduler.SLICE_NANOS);
+        assertEquals(interrupted, in(State.HOLDING), "the streams get as much time, and continue where they were");
+    }
+
+    @Test
+    void howeverLongStreamsTakeOnlyAFewAreHalfDone() {
+        var random = new Random(1);
+        IntStream.range(0, 500).forEach(i -> arriveAsStream(Party.ofUser("user" + random.nextInt(200))));
+        while (!all.isEmpty()) {
+            if (random.nextInt(10) == 0) {
+                PacedWork finished = in(State.HOLDING).getFirst();
+                all.remove(finished);
+                finished.release();
+            } else {
+                workFor(Duration.ofMillis(random.nextInt(400)).toNanos());
+            }
+            assertTrue(halfDone() <= TurnLane.PLACES + 1);
+        }
+    }
+
+    @Test
+    void oneAddressLeavesPlacesToOtherCallers() {
+        long slice = Duration.ofMillis(100).toNanos();
+        IntStream.rangeClosed(1, 100).forEach(port -> arriveAsStream(Party.ofConnection("10.0.0.1", port)));
+        IntStream.range(0, 200).forEach(i -> workFor(slice));
+        assertEquals(TurnLane.PLACES / 2, halfDone());
+        PacedWork modest = arriveAsStream(MODEST);
+        IntStream.range(0, TurnLane.PLACES).forEach(i -> workFor(slice));
+        assertTrue(modest.isHalfDone);
     }
 
     private record Memtable(long heapBytes) implements Turns.Retained {}

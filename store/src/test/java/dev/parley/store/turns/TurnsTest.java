@@ -7,18 +7,22 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 final class TurnsTest {
     private static final Party ANN = Party.ofUser("ann");
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final AtomicLong now = new AtomicLong();
 
@@ -26,7 +30,8 @@ final class TurnsTest {
     private final Turns full = new Turns(0, 0, now::get);
 
     private static Future<?> start(Turns turns, BooleanSupplier gone, Runnable request) {
-        return CompletableFuture.runAsync(() -> turns.run(() -> ANN, gone, request), Thread::startVirtualThread);
+        return CompletableFuture.runAsync(
+                () -> turns.run(() -> ANN, gone, () -> TIMEOUT, request), Thread::startVirtualThread);
     }
 
     private static TurnDenied denial(Future<?> request) {
@@ -78,6 +83,69 @@ final class TurnsTest {
             assertTrue(
                     denial(start(turns, () -> true, () -> steps(100, 1 << 20))).isClientGone());
             assertEquals(0, turns.waiting());
+        }
+    }
+
+    /** Occupies a turn without a thread, until the clock advances. */
+    private static PacedWork occupy(TurnScheduler scheduler) {
+        var holder = new PacedWork(scheduler, () -> ANN, () -> false, () -> TIMEOUT);
+        holder.isTaking = true;
+        scheduler.request(holder, ANN);
+        return holder;
+    }
+
+    private static Future<?> startWaiting(TurnScheduler scheduler, Consumer<PacedWork> request) {
+        int waiting = scheduler.waiting();
+        Future<?> done = CompletableFuture.runAsync(
+                () -> {
+                    var work = new PacedWork(scheduler, () -> ANN, () -> false, () -> Duration.ZERO);
+                    request.accept(work);
+                    work.release();
+                },
+                Thread::startVirtualThread);
+        while (scheduler.waiting() == waiting && !done.isDone()) {
+            Thread.yield();
+        }
+        return done;
+    }
+
+    @Test
+    void onlyTheFirstWaitOfARequestWithoutEffectOrResponseTimesOut() throws Exception {
+        var scheduler = new TurnScheduler(1, 1 << 20, now::get);
+        PacedWork holder = occupy(scheduler);
+        List<Future<?>> patient = new ArrayList<>();
+        for (Consumer<PacedWork> before : List.<Consumer<PacedWork>>of(
+                PacedWork::commit, PacedWork::beginResponse, PacedWork::pause, work -> work.isHalfDone = true)) {
+            patient.add(startWaiting(scheduler, before.andThen(PacedWork::take)));
+        }
+        assertEquals(
+                TurnDenied.Reason.TIMED_OUT,
+                denial(startWaiting(scheduler, PacedWork::take)).reason());
+        assertEquals(patient.size(), scheduler.waiting());
+        holder.release();
+        for (Future<?> request : patient) {
+            request.get();
+        }
+    }
+
+    @Test
+    void streamsBeyondTheBudgetWaitBeforeTheyReadAndAllFinish() throws Exception {
+        var scheduler = new TurnScheduler(1, 64 << 20, now::get);
+        PacedWork holder = occupy(scheduler);
+        var valuesRead = new AtomicLong();
+        List<Future<?>> streams = new ArrayList<>();
+        for (int i = 0; i < 100; i++) {
+            streams.add(startWaiting(scheduler, work -> {
+                work.pause();
+                valuesRead.incrementAndGet();
+                work.step(1 << 20);
+                work.step(0);
+            }));
+        }
+        assertEquals(4, valuesRead.get());
+        holder.release();
+        for (Future<?> stream : streams) {
+            stream.get();
         }
     }
 

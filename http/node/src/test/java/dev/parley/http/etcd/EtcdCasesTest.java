@@ -11,6 +11,7 @@ import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.Setting;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.server.TestServer;
+import dev.parley.store.turns.LockedWaitCheck;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -26,9 +27,11 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Asks a node what was asked of etcd 3.4.23, and wants the same answers but for named differences. */
+@ExtendWith(LockedWaitCheck.class)
 class EtcdCasesTest {
     /** By gRPC, for which the tests have no such client. */
     private static final String BY_ETCDCTL = "etcdctl";

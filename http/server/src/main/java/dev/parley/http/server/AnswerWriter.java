@@ -175,9 +175,15 @@ final class AnswerWriter {
             finishWithoutLength(response, end);
         } else if (answer.isLasting()) {
             new Following(request, response, stream, out, end, Turns.continuation()).resume();
+        } else if (answer.isOfMessages()) {
+            Turns.beginResponse();
+            write(request, stream, MessageChunks.begin(response, out));
+            response.write(true, null, end);
         } else {
-            OutputStream buffered = answer.isUnbuffered() ? out : new BufferedOutputStream(out, STREAM_BUFFER_BYTES);
-            write(request, stream, answer.isOfMessages() ? MessageChunks.begin(response, buffered) : buffered);
+            if (!isOfANode(request)) {
+                Turns.beginDownload();
+            }
+            write(request, stream, answer.isUnbuffered() ? out : new BufferedOutputStream(out, STREAM_BUFFER_BYTES));
             response.write(true, null, end);
         }
     }

@@ -4,6 +4,7 @@ import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.message.BodyFailure;
 import dev.parley.http.message.ClientCertificate;
 import dev.parley.http.message.HeapShare;
+import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.Request;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -115,7 +117,19 @@ final class ApiHandler extends Handler.Wrapper {
         Party connection = ClientEndPoint.partyOf(sent);
         Thread.ofVirtual()
                 .name("parley-http-request")
-                .start(() -> turns.run(() -> connection.as(request.user()), request::isAbandoned, serve));
+                .start(() -> turns.run(
+                        () -> connection.as(request.user()), request::isAbandoned, () -> turnTimeout(request), serve));
+    }
+
+    /** The clients of other protocols cannot ask for more time, so they wait for as long as they stay connected. */
+    private static Duration turnTimeout(Request request) {
+        try {
+            return request.path().startsWith("/v1/")
+                    ? request.someParams(List.of("timeout")).timeout()
+                    : Turns.NO_TIMEOUT;
+        } catch (Problem reportedByHandler) {
+            return Params.TIMEOUT_DEFAULT;
+        }
     }
 
     private void passToJavalin(

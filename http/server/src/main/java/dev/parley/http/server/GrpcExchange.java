@@ -9,6 +9,8 @@ import dev.parley.http.etcd.EtcdNode;
 import dev.parley.http.etcd.UnaryReply;
 import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.WaitTime;
+import dev.parley.store.turns.Turns;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -74,6 +76,10 @@ final class GrpcExchange implements EtcdExchange {
     /** The caller's name; empty for an anonymous caller, and before the authentication. */
     String user() {
         return scope == null ? "" : scope.caller().user();
+    }
+
+    Duration turnTimeout() {
+        return scope == null ? Turns.NO_TIMEOUT : scope.deadline().orElse(Turns.NO_TIMEOUT);
     }
 
     boolean isClientGone() {

@@ -16,6 +16,7 @@ import dev.parley.http.etcd.UnaryReply;
 import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.Request.ClientGone;
+import dev.parley.http.message.TurnFailures;
 import dev.parley.store.storage.DamagedTables;
 import dev.parley.store.turns.Party;
 import dev.parley.store.turns.TurnDenied;
@@ -103,7 +104,7 @@ final class GrpcHandler extends Handler.Abstract {
         }
 
         private void answered(int status, long waitedNanos) {
-            Turns.commit();
+            Turns.beginResponse();
             boolean isWritten = trail.answered(status);
             meters.answered(request.getMethod(), route, status, nanos.getAsLong() - began - waitedNanos);
             if (!isWritten && status == HttpStatus.OK_200) {
@@ -116,7 +117,10 @@ final class GrpcHandler extends Handler.Abstract {
             Thread.ofVirtual()
                     .name("parley-grpc-request")
                     .start(() -> turns.run(
-                            () -> connection.as(exchange.user()), exchange::isClientGone, () -> attempt(step)));
+                            () -> connection.as(exchange.user()),
+                            exchange::isClientGone,
+                            exchange::turnTimeout,
+                            () -> attempt(step)));
         }
 
         /** Runs a step, and ends the call if the step fails. */
@@ -134,8 +138,7 @@ final class GrpcHandler extends Handler.Abstract {
                 case ClientGone gone -> end.failed(gone);
                 case EtcdFailure refusal -> exchange.finish(refusal, end);
                 case Problem problem -> exchange.finish(EtcdFailure.of(problem), end);
-                case TurnDenied denied when denied.isClientGone() -> fail(new ClientGone(denied));
-                case TurnDenied denied -> fail(HeapShare.full());
+                case TurnDenied denied -> fail(TurnFailures.of(denied));
                 case DamagedTables damage -> exchange.finish(EtcdFailure.stopped(), end);
                 default -> {
                     LOG.atError()
@@ -216,7 +219,7 @@ final class GrpcHandler extends Handler.Abstract {
                     access.whileAllowed(exchange.scope().caller(), () -> exchange.end(EtcdFailure.of(access.denial())));
             try {
                 if (stream.lasting()) {
-                    Turns.commit();
+                    Turns.beginResponse();
                     exchange.keepOpen();
                 }
                 stream.serve().accept(exchange);

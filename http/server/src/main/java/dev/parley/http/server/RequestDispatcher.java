@@ -19,12 +19,12 @@ import dev.parley.http.audit.AuditClass;
 import dev.parley.http.audit.Trail;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Conditions;
-import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.PathKeys;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.Request;
 import dev.parley.http.message.ResourceNames;
+import dev.parley.http.message.TurnFailures;
 import dev.parley.http.message.WebSocketHandshake;
 import dev.parley.store.access.Need;
 import dev.parley.store.replica.Replica;
@@ -350,12 +350,12 @@ final class RequestDispatcher {
                     complete(refused(request, reported));
                 }
                 case Request.ClientGone gone -> {
+                    Turns.beginResponse();
                     Turns.take(); // A client that dies leaves all its waiting requests at once.
                     trail.answered(CLIENT_GONE);
                     sender.abort(gone);
                 }
-                case TurnDenied denied ->
-                    fail(denied.isClientGone() ? new Request.ClientGone(denied) : HeapShare.full());
+                case TurnDenied denied -> fail(TurnFailures.of(denied));
                 case DamagedTables damage ->
                     complete(refused(
                             request,

@@ -139,6 +139,7 @@ public final class BulkResource implements Resource {
             LineReader lines =
                     new LineReader(request.bodyStream(), request.limits().requestBytes(), request.heap());
             while (!answers.isGivenUp() && lines.next()) {
+                Turns.pause(); // the reader has reserved the memory of its line
                 Turns.step(lines.length());
                 submit(lines);
             }

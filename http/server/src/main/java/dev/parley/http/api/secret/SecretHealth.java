@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 
 /** Determines whether this node can open all stored secrets. Thread-safe. */
@@ -37,43 +36,38 @@ public final class SecretHealth {
         }
     }
 
-    private final ReentrantLock lock = new ReentrantLock();
+    private record Scan(Summary summary, long revision, long nextNanos) {}
+
     private final Replica replica;
     private final SealingKeys keys;
     private final LongSupplier nanos;
-    private Summary latest = new Summary(0, 0, List.of(), List.of());
-    private long scannedRevision;
-    private long nextScanNanos;
+    private volatile Scan latest;
 
     public SecretHealth(Replica replica, SealingKeys keys, LongSupplier nanos) {
         this.replica = replica;
         this.keys = keys;
         this.nanos = nanos;
-        this.nextScanNanos = nanos.getAsLong();
+        this.latest = new Scan(new Summary(0, 0, List.of(), List.of()), 0, nanos.getAsLong());
     }
 
+    /** Takes no lock, because a scan may wait for a turn. Concurrent checks each scan, within their own timeouts. */
     public Summary summary() {
-        lock.lock();
-        try {
-            return currentSummary();
-        } finally {
-            lock.unlock();
-        }
+        return replica.view().map(this::summaryOf).orElseGet(() -> latest.summary());
     }
 
-    private Summary currentSummary() {
-        replica.view().ifPresent(view -> {
-            try (view) {
-                long start = nanos.getAsLong();
-                if (view.position().revision() != scannedRevision && start - nextScanNanos >= 0) {
-                    latest = scan(view);
-                    scannedRevision = view.position().revision();
-                    long end = nanos.getAsLong();
-                    nextScanNanos = end - start > SLOW_SCAN_NANOS ? end + REUSE_NANOS : end;
-                }
+    private Summary summaryOf(StateView view) {
+        try (view) {
+            Scan known = latest;
+            long start = nanos.getAsLong();
+            if (view.position().revision() == known.revision() || start - known.nextNanos() < 0) {
+                return known.summary();
             }
-        });
-        return latest;
+            Summary summary = scan(view);
+            long end = nanos.getAsLong();
+            latest = new Scan(
+                    summary, view.position().revision(), end - start > SLOW_SCAN_NANOS ? end + REUSE_NANOS : start);
+            return summary;
+        }
     }
 
     private Summary scan(StateView view) {

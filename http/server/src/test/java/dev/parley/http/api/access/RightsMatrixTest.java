@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.parley.http.api.access.RightsMatrix.Row;
 import dev.parley.http.server.ProcessNode;
 import dev.parley.http.server.TestServer;
+import dev.parley.store.turns.LockedWaitCheck;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -24,12 +25,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * What each method of each route gives each kind of client, as {@code access/matrix.csv} says. Beside {@code ok}, 401 and 403, a client can
  * get {@code nothing}: an answer that tells nothing of the application, such as a filtered list.
  */
+@ExtendWith(LockedWaitCheck.class)
 final class RightsMatrixTest {
     private static final String TABLE = "matrix.csv";
     private static final Pattern OF_APPLICATION = Pattern.compile("\\bapp\\b");

@@ -8,6 +8,7 @@ import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.turns.LockedWaitCheck;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -20,9 +21,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@ExtendWith(LockedWaitCheck.class)
 class ConfigAppResourceTest {
     private static final String PROD = "/v1/config-apps/orders?profiles=prod";
     private static final String CANARY = "Parley-Client: web-1,zone=a";

@@ -11,6 +11,7 @@ import dev.parley.http.message.RequestLimits;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.SseClient;
 import dev.parley.http.server.TestServer;
+import dev.parley.store.turns.LockedWaitCheck;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -29,10 +30,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Many watches over one WebSocket. */
+@ExtendWith(LockedWaitCheck.class)
 class WatchSocketTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration SILENCE = Duration.ofSeconds(1);
