@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The connection of a client, which belongs to the first user who proves themselves on it. */
 final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.Stranger, ClientProgress {
+    /** Shorter gaps lie within one request, or within a burst of requests. */
+    private static final long PAUSE_MILLIS_MIN = 500;
+
     private final AuthorityMask authority = new AuthorityMask();
     private final TransferClock clock = new TransferClock();
     private final Strangers strangers;
@@ -39,6 +42,7 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
     private final Party party;
     private volatile boolean belongs;
     private volatile boolean neverBlocks;
+    private volatile long lastPauseMillis;
 
     /** Whether the selector goes on watching for input although it has reported some. */
     private volatile boolean staysWatched;
@@ -271,7 +275,11 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
             return 0;
         }
         hasTurn = false;
+        long idleMillis = getIdleFor();
         int filled = super.fill(buffer);
+        if (filled > 0 && idleMillis >= PAUSE_MILLIS_MIN) {
+            lastPauseMillis = idleMillis;
+        }
         authority.apply(buffer, filled);
         clock.transferred(filled);
         return filled;
@@ -283,6 +291,11 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
         boolean flushed = super.flush(buffers);
         clock.transferred(before - BufferUtil.remaining(buffers));
         return flushed;
+    }
+
+    /** How long the client's latest pause lasted; 0 if it has made none. */
+    long lastPauseMillis() {
+        return lastPauseMillis;
     }
 
     /** Whether a write is waiting for the client to read. */

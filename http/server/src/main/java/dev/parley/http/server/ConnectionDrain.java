@@ -26,8 +26,19 @@ import org.eclipse.jetty.websocket.core.WebSocketConnection;
 final class ConnectionDrain {
     static final Duration NOTICE_PERIOD = Duration.ofSeconds(1);
 
-    /** A client that has used its connection this recently may be sending its next request right now. */
+    /** A gRPC client that has used its connection this recently may be sending its next request right now. */
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(1);
+
+    /** An idle HTTP/1.1 connection closes after 1.3 s, 1.8 s, 2.3 s and so on, because people choose round numbers for pauses. */
+    private static final long FIRST_CLOSE_MILLIS = 1_300;
+
+    private static final long CLOSE_EVERY_MILLIS = 500;
+
+    /** How long after such a moment the connection may still be closed. */
+    private static final long LATE_MILLIS_MAX = 100;
+
+    /** How far a close stays away from the pause that the client made last. */
+    private static final long MARGIN_MILLIS = 200;
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
@@ -86,10 +97,23 @@ final class ConnectionDrain {
         return ClientEndPoint.within(client.getConnection()) instanceof WebSocketConnection;
     }
 
+    /**
+     * The idle time at which to close a connection. HTTP/1.1 cannot warn an idle client, and a request that crosses the close fails. So the
+     * connection closes when its client is least likely to send, and the client notices that before its next request.
+     */
+    static long closeAfterMillis(long idleMillis, long lastPauseMillis) {
+        long missed = Math.max(0, Math.ceilDiv(idleMillis - LATE_MILLIS_MAX - FIRST_CLOSE_MILLIS, CLOSE_EVERY_MILLIS));
+        long next = FIRST_CLOSE_MILLIS + missed * CLOSE_EVERY_MILLIS;
+        return Math.abs(next - lastPauseMillis) < MARGIN_MILLIS ? next + CLOSE_EVERY_MILLIS : next;
+    }
+
     private static void sendAway(ClientEndPoint client, boolean isNoticeOver) {
         Connection connection = ClientEndPoint.within(client.getConnection());
         if (!(connection instanceof GrpcConnection grpc)) {
-            client.setIdleTimeout(IDLE_TIMEOUT.toMillis());
+            client.setIdleTimeout(
+                    isWebSocket(client)
+                            ? IDLE_TIMEOUT.toMillis()
+                            : closeAfterMillis(client.getIdleFor(), client.lastPauseMillis()));
             return;
         }
         // Jetty's idle timeout would also end the calls that are in progress.
