@@ -110,7 +110,7 @@ public final class GrpcClient implements AutoCloseable {
     }
 
     /** All that a client sends for a call, which lets the server send as much as it likes: it opens the windows of HTTP/2 wide. */
-    static byte[] rawCall(String path, Message request) {
+    public static byte[] rawCall(String path, Message request) {
         return rawCall(path, request, WIDE_WINDOW);
     }
 
