@@ -26,6 +26,11 @@ async function main() {
   show('get', await (await read.value()).text(), read.raw.headers.get('ETag') === `"${stored.revision}"`);
   show('again', await refusal(keys.putKey({ key: 'made/color', body: new Blob(['red']), ifNoneMatch: '*' })));
 
+  // Without a basePath, the client calls the node that served the description.
+  const changes = await new KeysApi().watchKeys({ key: 'made/color', from: stored.revision, wait: '10s' });
+  const quiet = await keys.watchKeys({ key: 'made/color', from: changes.next, wait: '0s' });
+  show('watch', changes.events[0].value, quiet.events.length);
+
   const done = await keys.transact({
     transaction: {
       compare: [{ key: 'made/color', target: 'value', op: '=', value: 'blue' }],

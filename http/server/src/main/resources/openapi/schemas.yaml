@@ -49,7 +49,7 @@ parameters:
   fold: [boolean, "Return one entry for the identical reads that a user made within a minute, with their number in repeats"]
   follow: [boolean, "If false, send only the recent lines, followed by an end event"]
   force: [boolean, "Attach the schema even if existing values violate it"]
-  from: [text, "The revision or sequence number to start from"]
+  from: [integer, "The revision or sequence number to start from"]
   initial: [boolean, "Send the current state first"]
   key: [text, "Select only this key"]
   keys_only: [boolean, "Omit the values"]
@@ -91,7 +91,7 @@ parameters:
   until: [time, "Return only entries up to this time"]
   user: [text, The name of a user]
   values: [boolean, "With effect=true, also list the values that each profile gets before and after the change"]
-  wait: [duration, "How long a long poll waits, 0s to 5m (default 30s)"]
+  wait: [duration, "Makes the watch a long poll that waits this long, 0s to 5m (default 30s if Accept asks for JSON)"]
 
 headers:
   If-Match: Proceed only if the object was last changed at this revision, such as "7"

@@ -36,7 +36,7 @@ record Protocols(List<Protocol> all, List<Route> routes, EtcdApi etcd, AccessCon
                 new GatewayResource(etcd));
         List<Route> routes = new ArrayList<>();
         all.forEach(protocol -> routes.addAll(protocol.routes()));
-        routes.addAll(new OpenApiResource(config.version(), List.copyOf(routes)).routes());
+        routes.addAll(new OpenApiResource(config.version(), config.tls().isPresent(), List.copyOf(routes)).routes());
         return new Protocols(all, List.copyOf(routes), etcd, access, parley.censusLoop());
     }
 

@@ -41,16 +41,15 @@ public record WatchService(
         if (wantsJson(request)) {
             return wait.or(() -> Optional.of(WAIT_DEFAULT));
         }
-        if (wait.isPresent()) {
+        if (wait.isPresent() && new AcceptedTypes(request.headerLines("Accept")).prefers(Answer.EVENTS, Answer.JSON)) {
             throw Problem.parameter(
                     "wait",
                     "The parameter \"wait\" applies only to long polls. Send Accept: application/json, or omit"
                             + " the parameter.");
         }
-        return Optional.empty();
+        return wait;
     }
 
-    /** Without a preference of the client it is a stream. */
     private static boolean wantsJson(Request request) {
         return new AcceptedTypes(request.headerLines("Accept")).prefers(Answer.JSON, Answer.EVENTS);
     }

@@ -175,7 +175,7 @@ class LedgerResourceTest {
         GET  | /v1/ledgers?after=-           |                                           | 400 | malformed-parameter
         GET  | /v1/ledgers/x/entries?key=    |                                           | 400 | malformed-key
         GET  | /v1/ledgers/x/watch?key=      |                                           | 400 | malformed-key
-        GET  | /v1/ledgers/x/watch?wait=1s   |                                           | 400 | malformed-parameter
+        GET  | /v1/ledgers/x/watch?wait=6m   |                                           | 400 | malformed-parameter
         PUT  | /v1/ledgers/x/snapshot        | no snapshot                               | 422 | snapshot-damaged
         """)
     void whatIsWrongIsNamedAndChangesNothing(String method, String target, String body, int status, String problem) {

@@ -3,6 +3,7 @@ package dev.parley.http.api.openapi;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.JsonSchema;
@@ -25,6 +26,7 @@ import dev.parley.store.command.MemberCommand;
 import dev.parley.store.command.Submission;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.replica.SingleNode;
+import dev.parley.store.turns.LockedWaitCheck;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,8 +44,10 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Compares the description of the API with the routes and with the parameters that they take, and sends its examples. */
+@ExtendWith(LockedWaitCheck.class)
 class OpenApiTest {
     private static final JsonSchemaFactory SCHEMAS = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012);
     private static final Pattern KNOWN = Pattern.compile("valid parameters are (.*)\\.$");
@@ -161,6 +165,28 @@ class OpenApiTest {
             assertEquals(ShortSchemas.REFERENCE + current, alias.path("$ref").asText());
             assertEquals(former + "Schema", alias.path("x-go-name").asText());
         });
+    }
+
+    @Test
+    void theFirstServerIsTheAddressThatTheClientUsed() {
+        assertTrue(document.at("/servers/0/url").asText().matches("http://(localhost|127.0.0.1)(:\\d+)?"));
+        JsonNode proxied =
+                server.get("/v1/openapi.json", "X-Forwarded-Proto: https").json();
+        assertTrue(proxied.at("/servers/0/url").asText().startsWith("https://"));
+    }
+
+    @Test
+    void aGeneratedClientCanPollFromARevision() {
+        assertEquals(
+                "integer",
+                document.at("/components/parameters/from/schema/type").asText());
+        for (String watch : List.of("/v1/watch?key=none&", "/v1/config-watch?path=none&")) {
+            assertTrue(server.get(watch + "wait=0s").json().has("next"));
+            assertTrue(server.get(watch + "wait=0s", "Accept: */*").json().has("next"));
+            assertEquals(
+                    400,
+                    server.get(watch + "wait=0s", "Accept: text/event-stream").status());
+        }
     }
 
     @Test

@@ -18,6 +18,7 @@ import dev.parley.http.server.TestServer;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.replica.Replica.Reading;
 import dev.parley.store.replica.Replica.Result;
+import dev.parley.store.turns.LockedWaitCheck;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -34,9 +35,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@ExtendWith(LockedWaitCheck.class)
 class WatchResourceTest {
     private static TestServer server;
 
@@ -358,7 +361,7 @@ class WatchResourceTest {
                 "key=a&from=-1",
                 "key=a&filter=all",
                 "key=a&from=1&initial=true",
-                "key=a&wait=1s",
+                "key=a&wait=6m",
                 "key=a&form=1"
             })
     void whatIsMalformedIsRefusedBeforeTheStream(String query) {
