@@ -146,6 +146,7 @@ final class WatchedClusterProcessTest {
         repeat(Duration.ofMillis(300), node -> {
             call("write", node, "PUT", "/v1/kv/bystander?lease=" + lease, "here");
             call("read", node, "GET", "/v1/kv/bystander", "");
+            call("watch", node, "GET", "/v1/watch?key=bystander&wait=0s", "");
             call("checked change", node, "PUT", "/v1/config/billing/prod/pool", Integer.toString(node));
         });
     }

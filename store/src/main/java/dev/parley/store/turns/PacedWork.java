@@ -90,7 +90,7 @@ final class PacedWork {
     }
 
     private boolean isResponding() {
-        return kind == Kind.DOWNLOADS || kind == Kind.STREAMS;
+        return kind != Kind.COMPUTATIONS && kind != Kind.READS;
     }
 
     /**
@@ -125,6 +125,10 @@ final class PacedWork {
             steps = 0;
             bytes = size;
         }
+        count(size);
+    }
+
+    void count(int size) {
         steps += 1 + size / BYTES_PER_STEP;
     }
 
@@ -141,21 +145,35 @@ final class PacedWork {
     }
 
     void pause() {
-        continueStream();
-        boolean isDue = (hasAskedSincePause || steps >= STEPS_PER_CHECK) && !isIdle();
-        awaitEmptyHanded(isDue);
-    }
-
-    /** Waits without holding anything, if a turn is due or if the lane could not afford a wait after the free steps. */
-    void awaitEmptyHanded(boolean isDue) {
         observe();
-        bytes = 0;
-        isHalfDone = false;
-        if (isDue || (state != State.HOLDING && scheduler.isCrowded(kind))) {
+        continueStream();
+        holdNothing();
+        if ((hasAskedSincePause || steps >= STEPS_PER_CHECK) && !isIdle()) {
             awaitTurn();
             steps = 0;
+        } else if (state != State.HOLDING && scheduler.isCrowded(kind)) {
+            kind = Kind.HELD_BACK;
+            awaitTurn();
+            release();
+            kind = Kind.STREAMS;
+            holdNothing();
         }
         hasAskedSincePause = false;
+    }
+
+    void beginDownload() {
+        beginResponse();
+        if (kind == Kind.DOWNLOADS) {
+            holdNothing();
+            if (scheduler.isCrowded(kind)) {
+                take();
+            }
+        }
+    }
+
+    private void holdNothing() {
+        bytes = 0;
+        isHalfDone = false;
     }
 
     private static void observe() {

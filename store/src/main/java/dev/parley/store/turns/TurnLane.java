@@ -32,7 +32,10 @@ final class TurnLane {
         DOWNLOADS(5),
 
         /** Watches and bulk loads, which {@linkplain Turns#pause pause} between their messages. */
-        STREAMS(5);
+        STREAMS(5),
+
+        /** Streams that found their lane crowded. They wait only until it is not, because most of them will need no turn at all. */
+        HELD_BACK(0);
 
         private final int doublingsMax;
 

@@ -129,9 +129,9 @@ final class TurnScheduler {
         lanes.forEach(lane -> lane.usedNanos = Math.max(lane.usedNanos, least)); // an idle lane saves up no time
     }
 
-    /** Of the lanes that have waiters, the one that has had the least time. */
+    /** Of the lanes whose waiters may run, the one that has had the least time. */
     private Optional<TurnLane> nextLane() {
-        return lanes.stream().filter(lane -> !lane.isEmpty()).min(Comparator.comparingLong(lane -> lane.usedNanos));
+        return lanes.stream().filter(lane -> !lane.isEmpty() && !(lane == lane(Kind.HELD_BACK) && isCrowded(Kind.STREAMS))).min(Comparator.comparingLong(lane -> lane.usedNanos));
     }
 
     private boolean isAhead(TurnLane lane) {

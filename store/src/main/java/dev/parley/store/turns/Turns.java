@@ -114,6 +114,14 @@ public final class Turns {
         }
     }
 
+    /** Reports work on memory that is charged elsewhere. Any wait for a turn comes at the next step or pause. */
+    public static void count(int bytes) {
+        PacedWork work = current();
+        if (work != null) {
+            work.count(bytes);
+        }
+    }
+
     /**
      * Waits for a turn before an expensive computation that reports no steps. The turn ends when the thread blocks.
      *
@@ -161,8 +169,7 @@ public final class Turns {
     public static void beginDownload() {
         PacedWork work = current();
         if (work != null) {
-            work.beginResponse();
-            work.awaitEmptyHanded(false);
+            work.beginDownload();
         }
     }
 

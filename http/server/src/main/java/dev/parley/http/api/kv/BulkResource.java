@@ -140,7 +140,7 @@ public final class BulkResource implements Resource {
                     new LineReader(request.bodyStream(), request.limits().requestBytes(), request.heap());
             while (!answers.isGivenUp() && lines.next()) {
                 Turns.pause(); // the reader has reserved the memory of its line
-                Turns.step(lines.length());
+                Turns.count(lines.length());
                 submit(lines);
             }
         }
