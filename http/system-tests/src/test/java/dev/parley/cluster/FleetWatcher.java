@@ -73,15 +73,25 @@ final class FleetWatcher implements AutoCloseable {
             case KEY_STREAM -> http(keys, "", "");
             case KEY_STREAM_WITH_PREVIOUS -> http(keys + "&prev=true", "", "");
             case KEY_POLL -> http(keys + poll, pollHeaders, "");
-            case WEBSOCKET -> http("GET /v1/watch/ws", "Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n"
-                    + "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n", "");
-            case ETCD_JSON -> http("POST /v3/watch", "", "{\"create_request\":{\"key\":\"%s\",\"range_end\":\"%s\"}}".formatted(base64(KEYS), base64(keysEnd)));
+            case WEBSOCKET ->
+                http(
+                        "GET /v1/watch/ws",
+                        "Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n"
+                                + "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n",
+                        "");
+            case ETCD_JSON ->
+                http(
+                        "POST /v3/watch",
+                        "",
+                        "{\"create_request\":{\"key\":\"%s\",\"range_end\":\"%s\"}}"
+                                .formatted(base64(KEYS), base64(keysEnd)));
             case ETCD_GRPC -> {
                 var create = WatchCreateRequest.newBuilder()
                         .setKey(ByteString.copyFromUtf8(KEYS))
                         .setRangeEnd(ByteString.copyFromUtf8(keysEnd))
                         .setStartRevision(from);
-                WatchRequest watch = WatchRequest.newBuilder().setCreateRequest(create).build();
+                WatchRequest watch =
+                        WatchRequest.newBuilder().setCreateRequest(create).build();
                 yield new String(GrpcClient.rawCall("/etcdserverpb.Watch/Watch", watch), ISO_8859_1);
             }
         };
@@ -178,7 +188,8 @@ final class FleetWatcher implements AutoCloseable {
     }
 
     private static String http(String target, String headers, String body) {
-        return target + " HTTP/1.1\r\nHost: localhost\r\n" + headers + "Content-Length: " + body.length() + "\r\n\r\n" + body;
+        return target + " HTTP/1.1\r\nHost: localhost\r\n" + headers + "Content-Length: " + body.length() + "\r\n\r\n"
+                + body;
     }
 
     private static String base64(String text) {

@@ -9,6 +9,11 @@ import dev.parley.fixture.KvClient;
 import dev.parley.fixture.ParleyProcess;
 import dev.parley.http.TestPorts;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,16 +67,25 @@ final class WatchedClusterProcessTest {
     @AutoClose
     private final KvClient client = new KvClient();
 
+    @AutoClose
+    private final HttpClient operator = HttpClient.newHttpClient();
+
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void theLargestChangesReachAllWatchersAndHarmNobody() throws Exception {
-        String options = "-Xmx%dm -XX:TieredStopAtLevel=4 -Xlog:gc:file=%s/%%p.gc".formatted(HEAP_MB, directory);
-        try (var cluster = ParleyProcess.start(directory, Map.of("_JAVA_OPTIONS", options), "cluster", "--port", Integer.toString(port))) {
+        // The collections that measure the live heap must not cause elections.
+        Map<String, String> environment = Map.of(
+                "_JAVA_OPTIONS", "-Xmx%dm -Xlog:gc:file=%s/%%p.gc".formatted(HEAP_MB, directory),
+                "PARLEY_ZOOKEEPER_EMBEDDED_ELECTION_TIMEOUT", "7s",
+                "PARLEY_ZOOKEEPER_SESSION_TIMEOUT", "30s");
+        try (var cluster = ParleyProcess.start(directory, environment, "cluster", "--port", Integer.toString(port))) {
             cluster.awaitLine("ready"::equals);
-            List<Long> pids = IntStream.rangeClosed(1, NODES).mapToObj(n -> cluster.node("n" + n).pid()).toList();
+            List<Long> pids = IntStream.rangeClosed(1, NODES)
+                    .mapToObj(n -> cluster.node("n" + n).pid())
+                    .toList();
             long from = populate() + 1;
             repeat(Duration.ofSeconds(5), node -> {
                 for (FleetWatcher watcher : watchers) {
@@ -80,8 +94,11 @@ final class WatchedClusterProcessTest {
             });
             openWatchers(from);
             startBystander();
-            String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-            repeat(Duration.ofSeconds(2), node -> ParleyProcess.startOther(directory, jcmd, pids.get(node).toString(), "GC.run").output());
+            String jcmd =
+                    Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+            repeat(Duration.ofSeconds(2), node -> ParleyProcess.startOther(
+                            directory, jcmd, pids.get(node).toString(), "GC.run")
+                    .output());
 
             String release = names(FleetWatcher.LAYER)
                     .map(path -> "{\"path\":\"" + path + "\",\"value\":" + VALUE + "}")
@@ -115,10 +132,17 @@ final class WatchedClusterProcessTest {
 
     /** Returns the newest revision. */
     private long populate() {
-        ParleyProcess.await("votes of all nodes", () -> client.send(port, "PUT", "/v1/config/" + FleetWatcher.LAYER + "a?quorum=" + NODES, "1").status() / 100 == 2);
+        ParleyProcess.await(
+                "votes of all nodes",
+                () -> client.send(port, "PUT", "/v1/config/" + FleetWatcher.LAYER + "a?quorum=" + NODES, "1")
+                                        .status()
+                                / 100
+                        == 2);
         require("PUT", "/v1/config-schemas/billing/", "{\"type\":\"integer\"}");
-        String lines = names(FleetWatcher.KEYS).map(key -> "{\"put\":{\"key\":\"" + key + "\",\"value\":\"v\"}}\n").collect(joining());
-        require("POST", "/v1/bulk?timeout=60s", lines, "Parley-Half-Duplex: true");
+        String lines = names(FleetWatcher.KEYS)
+                .map(key -> "{\"put\":{\"key\":\"" + key + "\",\"value\":\"v\"}}\n")
+                .collect(joining());
+        require("POST", "/v1/bulk?timeout=60s", lines);
         KvClient.Answer count = require("GET", "/v1/kv?count_only=true&prefix=" + FleetWatcher.KEYS, "");
         assertEquals(CHANGES, Integer.parseInt(count.field("count")));
         return Long.parseLong(count.field("revision"));
@@ -127,12 +151,13 @@ final class WatchedClusterProcessTest {
     private void openWatchers(long from) throws Exception {
         List<Future<?>> opening = new ArrayList<>();
         for (Kind kind : Kind.values()) {
-            IntStream.range(0, NODES).forEach(node -> opening.add(threads.submit(() -> {
-                for (int i = 0; i < WATCHERS_PER_NODE / Kind.values().length; i++) {
-                    watchers.add(new FleetWatcher(kind, port + node, i * NODES + node, from));
-                }
-                return null;
-            })));
+            IntStream.range(0, NODES)
+                    .forEach(node -> opening.add(threads.submit(() -> {
+                        for (int i = 0; i < WATCHERS_PER_NODE / Kind.values().length; i++) {
+                            watchers.add(new FleetWatcher(kind, port + node, i * NODES + node, from));
+                        }
+                        return null;
+                    })));
         }
         for (Future<?> opened : opening) {
             opened.get();
@@ -171,7 +196,8 @@ final class WatchedClusterProcessTest {
         for (Future<Integer> watcher : waiting) {
             refusals += watcher.get();
         }
-        System.out.printf("The %s reached %d watchers in %d ms, after %d refused polls. The bystander's slowest calls in ms: %s%n",
+        System.out.printf(
+                "The %s reached %d watchers in %d ms, after %d refused polls. The bystander's slowest calls in ms: %s%n",
                 isConfig ? "release" : "deletion", waiting.size(), millisSince(began), refusals, slowestMillis);
         slowestMillis.clear();
     }
@@ -181,7 +207,8 @@ final class WatchedClusterProcessTest {
                 .results()
                 .mapToInt(collection -> Integer.parseInt(collection.group(1)))
                 .summaryStatistics();
-        String figure = "A node had up to %d MB alive in %d full collections.".formatted(live.getMax(), live.getCount());
+        String figure =
+                "A node had up to %d MB alive in %d full collections.".formatted(live.getMax(), live.getCount());
         System.out.println(figure);
         if (live.getCount() == 0 || live.getMax() > HEAP_MB * 0.7) {
             failures.add(figure);
@@ -202,8 +229,13 @@ final class WatchedClusterProcessTest {
         }));
     }
 
-    private KvClient.Answer require(String method, String path, String body, String... headers) {
-        KvClient.Answer answer = client.send(port, method, path, body, headers);
+    private KvClient.Answer require(String method, String path, String body) {
+        var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                .method(method, BodyPublishers.ofString(body))
+                .header("Parley-Half-Duplex", "true"); // for the bulk load
+        var response =
+                operator.sendAsync(request.build(), BodyHandlers.ofString()).join();
+        var answer = new KvClient.Answer(response.statusCode(), response.body());
         assertTrue(answer.status() / 100 == 2, () -> path + ": " + answer);
         return answer;
     }

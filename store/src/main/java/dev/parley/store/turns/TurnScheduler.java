@@ -131,7 +131,9 @@ final class TurnScheduler {
 
     /** Of the lanes whose waiters may run, the one that has had the least time. */
     private Optional<TurnLane> nextLane() {
-        return lanes.stream().filter(lane -> !lane.isEmpty() && !(lane == lane(Kind.HELD_BACK) && isCrowded(Kind.STREAMS))).min(Comparator.comparingLong(lane -> lane.usedNanos));
+        return lanes.stream()
+                .filter(lane -> !lane.isEmpty() && !(lane == lane(Kind.HELD_BACK) && isCrowded(Kind.STREAMS)))
+                .min(Comparator.comparingLong(lane -> lane.usedNanos));
     }
 
     private boolean isAhead(TurnLane lane) {

@@ -76,7 +76,8 @@ class RecordRunTest {
             var turns = new Turns(1, 0, () -> 0);
             Runnable read = () -> records.at(1);
             CompletableFuture.runAsync(
-                            () -> turns.run(() -> Party.ofUser("ann"), () -> false, read), Thread::startVirtualThread)
+                            () -> turns.run(() -> Party.ofUser("ann"), () -> false, () -> Turns.NO_TIMEOUT, read),
+                            Thread::startVirtualThread)
                     .join();
             assertEquals(changes > 10, turns.usage().recent().isPresent());
         }

@@ -69,7 +69,8 @@ public final class LockedWaitCheck implements BeforeAllCallback, AfterAllCallbac
     List<String> lockedPlaces() {
         return lockedByPlace.keySet().stream()
                 .filter(lockedByPlace::get)
-                .map(String::valueOf).sorted()
+                .map(String::valueOf)
+                .sorted()
                 .toList();
     }
 

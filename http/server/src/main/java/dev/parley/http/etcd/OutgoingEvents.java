@@ -33,7 +33,7 @@ final class OutgoingEvents {
         SharedEvents.Measured measured = shared.measure(view, changed, withPrevious, memory.heap());
         int bytes = (int) measured.bytes;
         Optional<List<Event>> events = charge(measured);
-        Turns.step(bytes);
+        Turns.count(bytes);
         return events;
     }
 

@@ -148,6 +148,7 @@ final class WatchSession implements AutoCloseable {
 
     /** What is to be sent next; when there is nothing, sending ends. */
     private Optional<Batch> next() {
+        Turns.pause();
         lock.lock();
         try {
             var batch = new Batch(nextAnswers(), outgoing.endBatch());

@@ -39,6 +39,8 @@ public final class MergeCache {
     /** Roughly what a cache entry takes besides its keys and values, and what each of those takes besides its bytes. */
     private static final int OVERHEAD_BYTES = 256;
 
+    private static final long MERGES_BYTES_MAX = MemoryBudget.MERGED_LAYERS.bytes() / 4 * 3;
+
     private record Layers(UUID store, long revision, List<Bytes> prefixes) {
         long heapBytes() {
             return OVERHEAD_BYTES * (1L + prefixes.size());
@@ -82,9 +84,16 @@ public final class MergeCache {
 
     private final Cache<ClientLayers, Result> merges = CacheBuilder.newBuilder()
             .concurrencyLevel(1)
-            .maximumWeight(MemoryBudget.MERGED_LAYERS.bytes() / 4 * 3)
+            .maximumWeight(MERGES_BYTES_MAX)
             .weigher(
                     (ClientLayers layers, Result result) -> Ints.saturatedCast(layers.heapBytes() + result.heapBytes()))
+            .build();
+
+    /** Merges that outweigh the whole cache. A fleet must still share them, and the collector takes them back if memory is short. */
+    private final Cache<ClientLayers, Result> oversized = CacheBuilder.newBuilder()
+            .concurrencyLevel(1)
+            .maximumSize(2)
+            .softValues()
             .build();
 
     /** As {@link LayerReader#merge}. */
@@ -102,8 +111,11 @@ public final class MergeCache {
                         .toList());
         Result result = merges.getIfPresent(key);
         if (result == null) {
+            result = oversized.getIfPresent(key);
+        }
+        if (result == null) {
             result = mergeNow(read, prefixes, reserveHeap);
-            merges.put(key, result);
+            (key.heapBytes() + result.heapBytes() > MERGES_BYTES_MAX ? oversized : merges).put(key, result);
         }
         return result;
     }

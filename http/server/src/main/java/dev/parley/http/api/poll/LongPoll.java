@@ -15,11 +15,13 @@ import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Version;
 import dev.parley.store.replica.Replica;
+import dev.parley.store.turns.Turns;
 import java.io.EOFException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -138,6 +140,7 @@ public final class LongPoll {
         private final Duration wait;
         private final BooleanSupplier mustEnd;
         private final Function<OpenRead, Answer> evaluate;
+        private final Executor inTurns = Turns.continuation();
         private final long deadline;
         private long waitingSince;
 
@@ -199,7 +202,10 @@ public final class LongPoll {
             Thread.ofVirtual().name("parley-long-poll").start(() -> {
                 try {
                     request.waits().add(nanos.getAsLong() - waitingSince);
-                    proceed(() -> openAfter(reason));
+                    inTurns.execute(() -> {
+                        Turns.pause();
+                        proceed(() -> openAfter(reason));
+                    });
                 } finally {
                     if (isWoken) {
                         fanOut.end();

@@ -105,11 +105,11 @@ public final class EventOutput implements AutoCloseable {
         try {
             if (charged.release().isPresent()) {
                 drain(json.rendered(new byte[0]), out); // with the comma
-                Turns.step(events.length);
+                Turns.count(events.length);
                 writeInPieces(events, out);
             } else if (events.length > 0) {
                 json.rendered(events);
-                Turns.step(events.length);
+                Turns.count(events.length);
             }
             return charged.segment().next;
         } finally {

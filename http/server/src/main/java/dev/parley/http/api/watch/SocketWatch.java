@@ -121,6 +121,7 @@ final class SocketWatch {
 
     private void sendWhatIsThere() {
         while (!watcher.isStopping() && problem.isEmpty()) {
+            Turns.pause();
             try (EventOutput output = output()) {
                 switch (output.view().map(watcher.feed()::step).orElseGet(Step.AtEnd::new)) {
                     case Step.AtEnd end -> {

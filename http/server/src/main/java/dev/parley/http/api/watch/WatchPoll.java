@@ -22,7 +22,6 @@ record WatchPoll(WatchStream.Parts parts, WatchedRange range, WatchFeed feed) {
 
     /** @param confirm brings this node up to date before it says that nothing has changed, or throws a {@link Problem} */
     Answer answer(Duration wait, Runnable confirm) {
-        Turns.commit(); // Like a stream, a poll is not refused because one change wakes thousands.
         long deadline = parts.nanos().getAsLong() + wait.toNanos();
         try (Watcher watcher = parts.watches()
                 .open(parts.caller(), WatcherRegistry.Kind.LONG_POLL, range, feed, parts.openedAtMillis())) {
@@ -61,6 +60,7 @@ record WatchPoll(WatchStream.Parts parts, WatchedRange range, WatchFeed feed) {
     }
 
     private Optional<Answer> look() {
+        Turns.pause(); // Like a stream, a poll is not refused because one change wakes thousands.
         EventOutput output = parts.output();
         Optional<StateView> newest = output.view();
         if (newest.isEmpty()) {

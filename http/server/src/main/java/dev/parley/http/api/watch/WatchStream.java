@@ -10,6 +10,7 @@ import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.StreamMemory;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.replica.Replica;
+import dev.parley.store.turns.Turns;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.watch.WatchCursor.Step;
 import java.io.IOException;
@@ -174,6 +175,7 @@ final class WatchStream implements Answer.Stream {
     /** @return false when the watch is at its end */
     private boolean writeWhatIsThere(OutputStream out) throws IOException {
         while (!watcher.isStopping()) {
+            Turns.pause();
             Step step = writeChunk(out);
             watcher.delivered();
             switch (step) {
@@ -277,6 +279,7 @@ final class WatchStream implements Answer.Stream {
     private boolean writeSnapshot(WatchSnapshot first, OutputStream out) throws IOException {
         Optional<KeyRange> rest = Optional.of(first.range());
         while (rest.isPresent()) {
+            Turns.pause();
             try (EventOutput output = parts.output()) {
                 Optional<Long> compacted = output.view().map(ClusterState::compactionRevision);
                 if (compacted.isEmpty()) {
