@@ -163,6 +163,9 @@ public final class Chat implements AutoCloseable {
             Duration timeout,
             Origin origin,
             Supplier<Claimant> creator) {
+        long startNanos = nanos.getAsLong();
+        links.awaitClock(timeout.dividedBy(2));
+        Duration remaining = timeout.minusNanos(nanos.getAsLong() - startNanos);
         if (rooms.find(room).isEmpty() && !rooms.admit(room, creator.get())) {
             return new Result.TooManyRooms();
         }
@@ -170,7 +173,7 @@ public final class Chat implements AutoCloseable {
         if (posted.isEmpty()) {
             return new Result.Refused("too many messages are waiting to be written");
         }
-        int disks = posted.get().await(() -> wanted(acks), timeout, nanos);
+        int disks = posted.get().await(() -> wanted(acks), remaining, nanos);
         links.expectNoMore(posted.get());
         boolean enough = disks >= wanted(acks) || disks >= 1 && acks == Acks.ONE_PEER;
         return enough ? new Result.Posted(posted.get().message(), disks) : new Result.Unknown();

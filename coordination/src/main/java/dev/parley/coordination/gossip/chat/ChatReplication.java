@@ -27,6 +27,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
@@ -51,6 +53,7 @@ final class ChatReplication implements PeerService {
 
     private static final Duration COMPARE_EVERY = Duration.ofMillis(500);
     private static final int ROUNDS_PER_IDLE_COMPARISON = 6;
+    private static final Duration FIRST_DIGEST_TIMEOUT = Duration.ofSeconds(3);
 
     private final Mesh mesh;
     private final Author self;
@@ -61,6 +64,7 @@ final class ChatReplication implements PeerService {
     private final Map<ChatGossip.Kept, Pending> pending = new ConcurrentHashMap<>();
     private final Stability stability = new Stability();
     private final Map<String, UUID> incarnations = new HashMap<>();
+    private final CountDownLatch firstDigest = new CountDownLatch(1);
     private final AtomicBoolean closed = new AtomicBoolean();
     private final Thread comparing =
             Thread.ofPlatform().daemon().name("chat-compare").unstarted(this::compare);
@@ -129,6 +133,23 @@ final class ChatReplication implements PeerService {
     }
 
     // -- a message of this node -----------------------------------------------------------------------------------
+
+    /**
+     * Lets a node with an empty disk hear a peer's clock before it stamps its first message. A stamp from a wall clock that is behind could
+     * lie in the part of a room that has been dropped.
+     */
+    void awaitClock(Duration timeout) {
+        if (clock.isSet() || mesh.peers().isEmpty()) {
+            return;
+        }
+        try {
+            if (!firstDigest.await(Math.min(timeout.toNanos(), FIRST_DIGEST_TIMEOUT.toNanos()), TimeUnit.NANOSECONDS)) {
+                LOG.info("no peer has reported its chat clock, so this node's stamps start at its wall clock");
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
 
     /** Others will say that they keep it. */
     Pending expect(ChatMessage message) {
@@ -233,6 +254,8 @@ final class ChatReplication implements PeerService {
     // -- comparing ------------------------------------------------------------------------------------------------
 
     private void compareWith(PeerIdentity from, ChatGossip.Digest digest) {
+        clock.witness(digest.clock());
+        firstDigest.countDown();
         // Before the hash: what is held now is in it.
         List<Pending> held = pending.values().stream()
                 .filter(awaited -> isHeld(awaited.message()))
@@ -254,6 +277,7 @@ final class ChatReplication implements PeerService {
 
     /** What another one gave up is given up here, too, and not asked for. */
     private void learn(PeerIdentity from, ChatGossip.Have have) {
+        clock.witness(have.clock());
         pending.values().stream()
                 .filter(awaited -> covers(have, awaited.message()))
                 .forEach(awaited -> awaited.keptBy(from.node()));

@@ -30,6 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Execution(ExecutionMode.CONCURRENT)
 class ChatTest {
@@ -40,6 +42,7 @@ class ChatTest {
     Path directory;
 
     private final Map<String, Chat> chats = new ConcurrentHashMap<>();
+    private final Map<String, Integer> daysAhead = new ConcurrentHashMap<>();
     private final List<ChatMessage> acknowledged = new ArrayList<>();
     private static final Comparator<ChatMessage> BY_ID =
             (one, other) -> one.id().compareTo(other.id());
@@ -54,7 +57,16 @@ class ChatTest {
 
     private void open(Mesh mesh) {
         String node = mesh.self().node();
-        chats.put(node, Chat.open(mesh, directory.resolve(node), config, System::nanoTime, System::currentTimeMillis));
+        chats.put(
+                node,
+                Chat.open(
+                        mesh,
+                        directory.resolve(node),
+                        config,
+                        System::nanoTime,
+                        () -> System.currentTimeMillis()
+                                + Duration.ofDays(daysAhead.getOrDefault(node, 0))
+                                        .toMillis()));
     }
 
     @AfterEach
@@ -160,6 +172,38 @@ class ChatTest {
         List<String> ids =
                 acknowledged.stream().map(message -> message.id().text()).toList();
         assertEquals(ids.size(), new HashSet<>(ids).size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-365, 51})
+    void aNodeThatStartsOnAnotherDateContinuesTheHistory(int days) throws IOException {
+        posted("n1", "first day");
+        awaitSameEverywhere();
+        daysAhead.put("n3", days);
+        kill("n3");
+        trio.start("n3", this::open);
+        posted("n3", "restarted");
+        awaitSameEverywhere();
+
+        kill("n3");
+        wipe(directory.resolve("n3"));
+        trio.start("n3", this::open);
+        posted("n3", "wiped");
+        awaitSameEverywhere();
+        assertEquals("first day", history("n2").getFirst().text());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-365, 51})
+    void historiesThatBeganOnDifferentDatesMerge(int days) {
+        trio.isolate("n3");
+        daysAhead.put("n3", days);
+        kill("n3");
+        trio.start("n3", this::open);
+        posted("n1", "one side");
+        posted("n3", "other side");
+        trio.heal();
+        awaitSameEverywhere();
     }
 
     private static void wipe(Path place) throws IOException {
