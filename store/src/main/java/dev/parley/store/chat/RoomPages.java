@@ -52,7 +52,8 @@ public final class RoomPages {
         }
         if (lacking > limit) {
             messages.ascending(
-                    held.floor(), message -> found.size() < limit && (theirs.contains(message) || found.add(message)));
+                    startOfMissing(theirs),
+                    message -> found.size() < limit && (theirs.contains(message) || found.add(message)));
             return found;
         }
         // Mostly they are the newest ones: who looks from that end need not look at all.
@@ -62,6 +63,24 @@ public final class RoomPages {
         return found;
     }
 
+    /** Returns an id before all missing messages. A coverage has no stamps to seek to, so this searches from the end if that is likely to be nearer. */
+    private ChatId startOfMissing(Coverage theirs) {
+        long[] lacking = {held.coverage().countBeyond(theirs, held.forgotten())};
+        long kept = held.coverage().countBeyond(new Coverage(), held.forgotten());
+        ChatId[] start = {held.floor()};
+        if (lacking[0] < kept / 2) {
+            messages.descending(HIGHEST, message -> {
+                if (lacking[0] == 0) {
+                    start[0] = message.id();
+                    return false;
+                }
+                lacking[0] -= theirs.contains(message) ? 0 : 1;
+                return true;
+            });
+        }
+        return start[0];
+    }
+
     /** How many of the messages that {@link #after} returns fit into the given size. */
     public int countAfter(ChatId id, long bytesMax) {
         return count(id, message -> true, bytesMax);
@@ -69,7 +88,7 @@ public final class RoomPages {
 
     /** How many of the messages that {@link #missing} returns fit into the given size. */
     public int countMissing(Coverage theirs, long bytesMax) {
-        return count(held.floor(), message -> !theirs.contains(message), bytesMax);
+        return count(startOfMissing(theirs), message -> !theirs.contains(message), bytesMax);
     }
 
     private int count(ChatId after, Predicate<ChatMessage> wanted, long bytesMax) {

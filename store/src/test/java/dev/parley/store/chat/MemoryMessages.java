@@ -7,6 +7,11 @@ import java.util.TreeMap;
 /** The messages of a room in memory. */
 final class MemoryMessages implements Messages {
     private final NavigableMap<ChatId, ChatMessage> messages = new TreeMap<>();
+    private int visited;
+
+    int visited() {
+        return visited;
+    }
 
     List<ChatMessage> all() {
         return List.copyOf(messages.values());
@@ -32,8 +37,9 @@ final class MemoryMessages implements Messages {
         visit(messages.headMap(before, false).descendingMap(), visitor);
     }
 
-    private static void visit(NavigableMap<ChatId, ChatMessage> part, Visitor visitor) {
+    private void visit(NavigableMap<ChatId, ChatMessage> part, Visitor visitor) {
         for (ChatMessage message : part.values()) {
+            visited++;
             if (!visitor.visit(message)) {
                 return;
             }

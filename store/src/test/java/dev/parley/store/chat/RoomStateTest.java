@@ -152,4 +152,20 @@ class RoomStateTest {
         assertEquals(all.subList(31, 36), pages.after(all.get(30).id(), 5));
         assertEquals(all.subList(0, 3), pages.missing(new Coverage(), 3));
     }
+
+    @RepeatedTest(10)
+    void aReaderNearTheEndDoesNotScanTheRoom(RepetitionInfo repetition) {
+        Random random = new Random(repetition.getCurrentRepetition());
+        Held room = Histories.of(Histories.random(random, 2_000));
+        List<ChatMessage> unread = room.all().stream()
+                .skip(1_900)
+                .filter(message -> random.nextBoolean())
+                .toList();
+        Coverage seen = new Coverage();
+        room.all().stream().filter(message -> !unread.contains(message)).forEach(seen::add);
+
+        assertEquals(unread.subList(0, 10), room.pages().missing(seen, 10));
+        assertEquals(unread.size(), room.pages().countMissing(seen, Long.MAX_VALUE));
+        assertTrue(room.messages.visited() < 400, room.messages.visited() + " messages were visited");
+    }
 }

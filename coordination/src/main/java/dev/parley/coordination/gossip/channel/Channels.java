@@ -20,7 +20,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -57,6 +59,7 @@ public final class Channels implements PeerService, AutoCloseable {
     private final LongSupplier epochMillis;
     private final SortedMap<String, Topic> topics = new TreeMap<>();
     private final RetentionLimit retained = new RetentionLimit(MemoryBudget.CHANNELS.bytes());
+    private final WaitingReaders readers = new WaitingReaders();
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile Optional<Thread> comparing = Optional.empty();
 
@@ -118,15 +121,16 @@ public final class Channels implements PeerService, AutoCloseable {
             }
             long sequence = topic.get().nextOwnSequence(self, lastErased);
             ChannelMessage message = new ChannelMessage(self, sequence, epochMillis.getAsLong(), data);
-            take(topic.get(), message, sequence);
+            take(name, topic.get(), message, sequence);
             topics.notifyAll();
             return Optional.of(message);
         }
     }
 
-    private void take(Topic topic, ChannelMessage message, long floor) {
+    private void take(String name, Topic topic, ChannelMessage message, long floor) {
         if (topic.take(message, floor)) {
             retained.added(message.bytes(), topics.values());
+            readers.wake(name);
         }
     }
 
@@ -199,32 +203,34 @@ public final class Channels implements PeerService, AutoCloseable {
     public record Page(List<ChannelMessage> messages, Position next) {}
 
     public Page read(String name, Position after, int limit) {
+        List<ChannelMessage> messages;
         synchronized (topics) {
-            List<ChannelMessage> messages = Optional.ofNullable(topics.get(name))
+            messages = Optional.ofNullable(topics.get(name))
                     .map(topic -> topic.after(after, limit))
                     .orElse(List.of());
-            Position next = after;
-            for (ChannelMessage message : messages) {
-                next = next.with(message);
-            }
-            return new Page(messages, next);
         }
+        Position next = after;
+        for (ChannelMessage message : messages) {
+            next = next.with(message);
+        }
+        return new Page(messages, next);
     }
 
     /** {@link #read}; waits for a message when there is none, up to {@code patience}. */
     public Page await(String name, Position after, int limit, Duration patience) {
-        long left = patience.toMillis();
-        synchronized (topics) {
+        // Registers before reading, so that a message between the read and the wait is not missed.
+        CountDownLatch arrival = readers.add(name);
+        try {
             Page page = read(name, after, limit);
-            if (!page.messages().isEmpty() || left <= 0 || closed.get()) {
+            if (!page.messages().isEmpty() || closed.get()) {
                 return page;
             }
-            try {
-                topics.wait(left);
-            } catch (InterruptedException interrupted) {
-                Thread.currentThread().interrupt();
-            }
+            return arrival.await(patience.toMillis(), TimeUnit.MILLISECONDS) ? read(name, after, limit) : page;
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
             return read(name, after, limit);
+        } finally {
+            readers.remove(name, arrival);
         }
     }
 
@@ -236,7 +242,6 @@ public final class Channels implements PeerService, AutoCloseable {
             case TopicMessage.Published(String name, var messages) -> {
                 synchronized (topics) {
                     topic(name, Claimant.NODE).ifPresent(topic -> receive(name, topic, messages));
-                    topics.notifyAll();
                 }
             }
             case TopicMessage.Newest(var positions) -> sendMissing(from.node(), positions);
@@ -247,7 +252,7 @@ public final class Channels implements PeerService, AutoCloseable {
         for (Topic.Sent sent : messages) {
             ChannelMessage message = sent.message();
             if (!deletions.covers(name, message.publisher().author(), message.sequence())) {
-                take(topic, message, sent.floor());
+                take(name, topic, message, sent.floor());
             }
         }
         removeIfEmpty(name, topic);
@@ -341,6 +346,7 @@ public final class Channels implements PeerService, AutoCloseable {
     @Override
     public void close() {
         closed.set(true);
+        readers.wakeAll();
         comparing.ifPresent(LockSupport::unpark);
         synchronized (topics) {
             topics.notifyAll();

@@ -2,14 +2,8 @@ package dev.parley.coordination.gossip.channel;
 
 import dev.parley.coordination.gossip.RetentionLimit;
 import dev.parley.store.chat.Erasure;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -20,12 +14,10 @@ import java.util.TreeMap;
 final class Topic implements RetentionLimit.Buffer {
     private final int messagesMax;
     private final int bytesMax;
-    private final Deque<ChannelMessage> last = new ArrayDeque<>();
+    private final MessageBuffer last = new MessageBuffer();
     private final SortedMap<Publisher, Long> heads = new TreeMap<>();
-    private long received;
     private long sent;
     private long firstOwn = 1;
-    private int bytes;
 
     Topic(int messagesMax, int bytesMax) {
         this.messagesMax = messagesMax;
@@ -51,10 +43,8 @@ final class Topic implements RetentionLimit.Buffer {
         }
         heads.put(message.publisher(), message.sequence());
         last.add(message);
-        received++;
-        bytes += message.bytes();
-        while (last.size() > messagesMax || bytes > bytesMax && last.size() > 1) {
-            bytes -= last.remove().bytes();
+        while (last.size() > messagesMax || last.bytes() > bytesMax && last.size() > 1) {
+            last.removeOldest();
         }
         return true;
     }
@@ -80,7 +70,6 @@ final class Topic implements RetentionLimit.Buffer {
         heads.entrySet()
                 .removeIf(
                         head -> head.getValue() <= erasure.lastOf(head.getKey().author()));
-        bytes = last.stream().mapToInt(ChannelMessage::bytes).sum();
     }
 
     int size() {
@@ -89,10 +78,10 @@ final class Topic implements RetentionLimit.Buffer {
 
     @Override
     public long shrinkTo(long retainedMax) {
-        while (bytes > retainedMax) {
-            bytes -= last.remove().bytes();
+        while (last.bytes() > retainedMax) {
+            last.removeOldest();
         }
-        return bytes;
+        return last.bytes();
     }
 
     /** Of each publisher the last number. */
@@ -104,17 +93,9 @@ final class Topic implements RetentionLimit.Buffer {
         return heads.isEmpty();
     }
 
-    /** How many were ever taken; a reader who knows it can wait for more. */
-    long received() {
-        return received;
-    }
-
     /** Messages that the position does not cover, in the order in which they came. */
     List<ChannelMessage> after(Position position, int limit) {
-        return last.stream()
-                .filter(message -> !position.covers(message))
-                .limit(limit)
-                .toList();
+        return last.unread(position::covers, limit);
     }
 
     /**
@@ -124,19 +105,21 @@ final class Topic implements RetentionLimit.Buffer {
     List<ChannelMessage> takeUnsent(Publisher self, int messagesMaxNow, int bytesMaxNow) {
         long before = sent;
         sent = heads.getOrDefault(self, 0L);
-        Deque<ChannelMessage> unsent = new ArrayDeque<>();
-        Iterator<ChannelMessage> newestFirst = last.descendingIterator();
-        while (unsent.size() < sent - before && newestFirst.hasNext()) {
-            ChannelMessage message = newestFirst.next();
-            if (message.publisher().equals(self)) {
-                unsent.addFirst(message);
-            }
+        if (sent <= before) {
+            return List.of();
         }
+        List<ChannelMessage> unsent = last.unread(
+                message -> !message.publisher().equals(self) || message.sequence() <= before, messagesMaxNow);
+        return fitting(unsent, bytesMaxNow);
+    }
+
+    /** The first message, and as many of the following ones as fit into the size. */
+    private static List<ChannelMessage> fitting(List<ChannelMessage> messages, int bytesMaxNow) {
         List<ChannelMessage> taken = new ArrayList<>();
         int size = 0;
-        for (ChannelMessage message : unsent) {
+        for (ChannelMessage message : messages) {
             size += message.bytes();
-            if (taken.size() == messagesMaxNow || size > bytesMaxNow && !taken.isEmpty()) {
+            if (size > bytesMaxNow && !taken.isEmpty()) {
                 break;
             }
             taken.add(message);
@@ -149,28 +132,8 @@ final class Topic implements RetentionLimit.Buffer {
 
     /** What somebody who is at the position lacks, each publisher's in order, up to a size. */
     List<Sent> missing(Position theirs, int messagesMaxNow, int bytesMaxNow) {
-        if (heads.entrySet().stream()
-                .allMatch(head -> theirs.seen().getOrDefault(head.getKey(), 0L) >= head.getValue())) {
-            return List.of();
-        }
-        Map<Publisher, Long> floors = floors(last);
-        List<Sent> missing = new ArrayList<>();
-        int size = 0;
-        for (ChannelMessage message : last) {
-            if (!theirs.covers(message)) {
-                size += message.bytes();
-                if (missing.size() == messagesMaxNow || size > bytesMaxNow && !missing.isEmpty()) {
-                    break;
-                }
-                missing.add(new Sent(message, floors.get(message.publisher())));
-            }
-        }
-        return missing;
-    }
-
-    private static Map<Publisher, Long> floors(Collection<ChannelMessage> messages) {
-        Map<Publisher, Long> floors = new HashMap<>();
-        messages.forEach(message -> floors.putIfAbsent(message.publisher(), message.sequence()));
-        return floors;
+        return fitting(after(theirs, messagesMaxNow), bytesMaxNow).stream()
+                .map(message -> new Sent(message, last.firstSequence(message.publisher())))
+                .toList();
     }
 }

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -326,9 +327,13 @@ final class Room implements RetentionLimit.Buffer {
         if (cursor < first) {
             return Optional.empty();
         }
-        List<Arrival> found = new ArrayList<>();
-        lately.stream().skip(cursor - first).limit(limit).forEach(found::add);
-        return Optional.of(found);
+        // Followers are usually near the end.
+        List<Arrival> unread = new ArrayList<>();
+        Iterator<Arrival> newestFirst = lately.descendingIterator();
+        while (unread.size() < arrived - cursor) {
+            unread.add(newestFirst.next());
+        }
+        return Optional.of(unread.reversed().subList(0, Math.min(limit, unread.size())));
     }
 
     /** Reads on from a cursor. One thread. */

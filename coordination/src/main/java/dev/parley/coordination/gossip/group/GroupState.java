@@ -15,7 +15,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,7 +28,17 @@ import java.util.stream.Stream;
  */
 final class GroupState {
     /** A member that joined here. @param joins how often through the Java API; @param endNanos of its time to live */
-    private record Own(GroupEntry entry, int joins, OptionalLong endNanos) {}
+    private record Own(GroupEntry entry, int joins, OptionalLong endNanos) {
+        boolean expires() {
+            return joins == 0 && endNanos.isPresent();
+        }
+
+        /** Compares by difference, because a monotonic clock may overflow. */
+        int compareDeadline(Own other) {
+            int order = Long.signum(endNanos.getAsLong() - other.endNanos.getAsLong());
+            return order != 0 ? order : entry.name().compareTo(other.entry.name());
+        }
+    }
 
     private static final class Peer {
         UUID incarnation = new UUID(0, 0);
@@ -41,6 +53,7 @@ final class GroupState {
 
     private final String self;
     private final SortedMap<Name, Own> own = new TreeMap<>();
+    private final SortedSet<Own> expiring = new TreeSet<>(Own::compareDeadline);
     private final Map<String, Peer> peers = new HashMap<>();
     private final SortedMap<Name, GroupMember> visible = new TreeMap<>();
     private Set<GroupEntry> settledFarewells = Set.of();
@@ -91,14 +104,22 @@ final class GroupState {
     }
 
     private void keep(Own member) {
-        ownBytes += member.entry().bytes() - bytesOf(member.entry().name());
+        giveUp(member.entry().name());
+        ownBytes += member.entry().bytes();
         own.put(member.entry().name(), member);
+        if (member.expires()) {
+            expiring.add(member);
+        }
     }
 
     /** @return whether it was there */
     private boolean giveUp(Name name) {
         ownBytes -= bytesOf(name);
-        return own.remove(name) != null;
+        Own removed = own.remove(name);
+        if (removed != null && removed.expires()) {
+            expiring.remove(removed);
+        }
+        return removed != null;
     }
 
     // -- members of this node -----------------------------------------------------------------------------------------
@@ -160,14 +181,12 @@ final class GroupState {
 
     /** Whether a member that joined here ends by itself. */
     boolean expires() {
-        return own.values().stream().anyMatch(member -> member.endNanos().isPresent());
+        return !expiring.isEmpty();
     }
 
     Outcome expire(long nowNanos) {
-        List<Name> ended = own.values().stream()
-                .filter(member -> member.joins() == 0
-                        && member.endNanos().isPresent()
-                        && nowNanos - member.endNanos().getAsLong() >= 0)
+        List<Name> ended = expiring.stream()
+                .takeWhile(member -> nowNanos - member.endNanos().getAsLong() >= 0)
                 .map(member -> member.entry().name())
                 .toList();
         ended.forEach(this::giveUp);

@@ -128,9 +128,12 @@ public final class Groups implements PeerService, AutoCloseable {
             if (!known && state.ownCount() >= OWN_MAX || bytes > OWN_BYTES_MAX && bytes > state.ownBytes()) {
                 return Kept.REFUSED;
             }
+            boolean isKeeperPolling = state.expires();
             long end = nanos.getAsLong() + ttl.toNanos();
             settle(() -> state.join(group, member, user, data, OptionalLong.of(end), epochMillis.getAsLong()));
-            LockSupport.unpark(keeper);
+            if (!isKeeperPolling) {
+                LockSupport.unpark(keeper);
+            }
             return known ? Kept.KEPT_ALIVE : Kept.JOINED;
         }
     }
@@ -166,11 +169,15 @@ public final class Groups implements PeerService, AutoCloseable {
         }
     }
 
+    public Optional<GroupMember> find(String group, String member) {
+        synchronized (state) {
+            return state.find(group, member);
+        }
+    }
+
     /** Whose member it is; empty when there is none, or nobody said. */
     public Optional<String> userOf(String group, String member) {
-        synchronized (state) {
-            return state.find(group, member).map(GroupMember::user).filter(user -> !user.isEmpty());
-        }
+        return find(group, member).map(GroupMember::user).filter(user -> !user.isEmpty());
     }
 
     /** Members that joined through this node. */

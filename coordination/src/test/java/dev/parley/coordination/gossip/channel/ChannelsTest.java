@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -154,5 +155,19 @@ class ChannelsTest {
 
         assertTrue(kept * large.size() <= MemoryBudget.CHANNELS.bytes(), kept + " messages are kept");
         assertEquals(1, node.read("quiet", Position.START, 10).messages().size());
+    }
+
+    @Test
+    void messagesOfOtherChannelsDoNotWakeAReader() throws Exception {
+        Channels node = channels.get("n1");
+        var page = new FutureTask<>(() -> node.await("quiet", Position.START, 10, Duration.ofMinutes(1)));
+        Thread reader = Thread.ofPlatform().start(page);
+        await().until(() -> reader.getState() == Thread.State.TIMED_WAITING);
+        publish("n1", 0, 1);
+        await().until(() -> read("n2", "n1").size() == 1);
+
+        node.publish("quiet", Bytes.utf8("1"));
+
+        assertEquals(1, page.get().messages().size());
     }
 }

@@ -126,4 +126,24 @@ class GroupStateTest {
             }
         }
     }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, Long.MAX_VALUE - 15})
+    void onlyTheLatestDeadlineOfAMemberCounts(long start) {
+        GroupState state = new GroupState("n1");
+        for (String member : List.of("a", "b", "held", "renewed")) {
+            state.join("g", member, "", Bytes.EMPTY, OptionalLong.of(start + 10), 0);
+        }
+        join(state, "held");
+        state.join("g", "renewed", "", Bytes.EMPTY, OptionalLong.of(start + 20), 0);
+
+        state.expire(start + 9);
+        assertEquals(4, state.ownCount());
+        state.expire(start + 10);
+        assertEquals(2, state.ownCount());
+        state.expire(start + 20);
+        assertEquals(
+                List.of("held"),
+                state.members("g", false).stream().map(GroupMember::member).toList());
+    }
 }

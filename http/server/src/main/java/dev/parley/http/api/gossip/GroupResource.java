@@ -129,9 +129,7 @@ public final class GroupResource implements Resource {
     private Answer member(int status, Place place) {
         JsonWriter json = new JsonWriter(256);
         json.object().name("group").text(place.group());
-        groups.members(place.group()).stream()
-                .filter(member -> member.member().equals(place.member()))
-                .forEach(member -> fields(json, member));
+        groups.find(place.group(), place.member()).ifPresent(member -> fields(json, member));
         return Answer.json(status, json.end());
     }
 
