@@ -113,6 +113,7 @@ public final class ConfigRollbackResource implements Resource {
             JsonObject body,
             Rollback rollback,
             RolloutAborts aborts) {
+        long startNanos = agreements.nanos().getAsLong();
         var attempts = new ChangeAttempts(agreements, request, headers, content, params.timeout());
         var notes = new RollbackNotes(request, rollback, aborts);
         var scope = new ConfigScope(body.has("prefix"), rollback.range().start());
@@ -141,8 +142,19 @@ public final class ConfigRollbackResource implements Resource {
                 List<ConfigChange> visible = changes.stream()
                         .filter(change -> request.caller().may(Need.of(Verb.READ, AccessKind.CONFIG, change.path())))
                         .toList();
-                yield ConfigReleaseResource.answer(
-                        agreed, visible, (agreed.replayed() ? notes.ofReplay(attempts, changes) : notes)::write);
+                RollbackNotes shown = agreed.replayed() ? notes.ofReplay(attempts, changes) : notes;
+                ConfigChanges.Agreed last = new RollbackTies(
+                                agreements,
+                                request,
+                                params,
+                                rollback,
+                                scope,
+                                ReleaseBody.comment(body),
+                                headers,
+                                content,
+                                startNanos)
+                        .resolve(attempts, agreed, shown::add);
+                yield ConfigReleaseResource.answer(last, visible, shown::write);
             }
         };
     }

@@ -46,26 +46,19 @@ record Rollback(String scope, KeyRange range, long revision) {
                 changes,
                 planning.caller().may(Planning.toRead(scope)) ? List.of(scope) : List.of(),
                 "Roll back to revision " + revision,
-                Stream.concat(warnings(planning, changes).stream(), tieWarnings(planning, changes).stream())
+                Stream.concat(
+                                warnings(planning, changes).stream(),
+                                restoration(planning, changes, false).tieWarnings().stream())
                         .toList(),
                 new Draft.Origin.Restore(revision, Optional.of(range)));
     }
 
-    /** Leaves out the {@link #tieWarnings}. */
+    /** Does not mention the ties that {@link RollbackTies} resolves. */
     List<PlanWarning> warnings(Planning planning, List<ConfigChange> changes) {
         return Stream.concat(
                         valueWarnings(planning, changes).stream(),
                         restoration(planning, changes, false).reachWarnings().stream())
                 .toList();
-    }
-
-    /** Whether the changes must be followed by a release of the {@link #winners}. */
-    boolean leavesTie(Planning planning, List<ConfigChange> changes) {
-        return restoration(planning, changes, false).leavesTie();
-    }
-
-    List<PlanWarning> tieWarnings(Planning planning, List<ConfigChange> changes) {
-        return restoration(planning, changes, false).tieWarnings();
     }
 
     /** Once the values are restored, the changes that make the revision's spellings win. They override no change that was made meanwhile. */

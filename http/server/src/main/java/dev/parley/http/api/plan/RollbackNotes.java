@@ -47,6 +47,10 @@ final class RollbackNotes {
         return notes;
     }
 
+    void add(PlanWarning warning) {
+        warnings.add(warning);
+    }
+
     void write(JsonWriter json) {
         if (!rollouts.all().isEmpty()) {
             rollouts.write(json, request.caller());

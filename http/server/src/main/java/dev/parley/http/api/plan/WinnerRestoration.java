@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * Makes the spellings win again that won at an earlier revision. Restoring the values is not enough, because the entry that was changed last
@@ -145,26 +146,28 @@ final class WinnerRestoration {
         return rewrites;
     }
 
-    /** Whether the release writes a winner together with a rival whose path comes later, so that it takes a further release to win. */
-    boolean leavesTie() {
-        return !tied.isEmpty();
-    }
-
+    /** Names the winners that the release writes together with a rival whose path comes later. */
     List<PlanWarning> tieWarnings() {
-        return warnings(tied, "; that takes a second release, so repeat this change if it is published as one release");
+        return warnings(
+                tied,
+                list -> list + " needs a second release to win over its other spelling again. An immediate"
+                        + " parley config rollback makes that release itself; otherwise, repeat this change");
     }
 
     List<PlanWarning> reachWarnings() {
-        return warnings(outOfReach, "; set the entry again to make it win");
+        return warnings(
+                outOfReach,
+                list -> "the release does not make " + list
+                        + " win over its other spelling again; set the entry again to make it win");
     }
 
-    private List<PlanWarning> warnings(Set<String> winners, String remedy) {
+    private List<PlanWarning> warnings(Set<String> winners, UnaryOperator<String> sentence) {
         return PlanWarning.about(
                         PlanWarning.Type.PARTLY_RESTORED,
                         winners.stream()
                                 .filter(path -> planning.mayRead(Key.of(path)))
                                 .toList(),
-                        list -> "the release does not make " + list + " win over its other spelling again" + remedy)
+                        sentence)
                 .stream()
                 .toList();
     }

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -152,6 +153,22 @@ final class TwoSpellingsTest {
         server.done("POST /v1/" + finished + ":finish");
         assertPool(50, "");
         assertPool(50, canary);
+    }
+
+    @Test
+    void aRollbackResolvesItsOwnTieAndItsRepetitionChangesNothing() {
+        set("db/pool", 10);
+        String body = "{\"prefix\":\"orders/\",\"revision\":" + set("DB_POOL", 30) + "}";
+        set("db/pool", 50);
+        Supplier<HttpReply> rollback =
+                () -> server.server().post("/v1/config-rollbacks", body, server.root(), "Idempotency-Key: once");
+        long revision = rollback.get().revision();
+        assertPool(30, "&revision=" + revision);
+        assertEquals("{\"DB_POOL\":30,\"db.pool\":10}", get(READ));
+
+        set("db/pool", 10);
+        assertEquals(revision, rollback.get().revision());
+        assertPool(10, "");
     }
 
     @Test
