@@ -272,6 +272,21 @@ final class ConsoleUploadBrowserTest {
     }
 
     @Test
+    void anInvisibleCharacterIsNamedIfItCausesTheError() {
+        List<String> results = readByConsole(List.of(
+                file("orders.yml", "a: '\u200b'\nbcd:\u00a02\ne: 3\n"),
+                file("orders.json", "{\"a\":\"\u200b\",\n\"b\":\u00a02}"),
+                file("orders.json", "{\"a\":\"\u200b\",,}")));
+        assertEquals(
+                List.of(true, true, false),
+                results.stream().map(result -> result.contains("invisible")).toList(),
+                results::toString);
+        results.subList(0, 2)
+                .forEach(result ->
+                        assertTrue(result.endsWith("line 2 has an invisible character (U+00A0) in column 5"), result));
+    }
+
+    @Test
     @DisplayName("files that the command line refuses as bad input are refused by the console, too")
     void badFilesAreRefused() {
         List<ConfigFile> bad = List.of(
