@@ -44,6 +44,7 @@ public final class Chat implements AutoCloseable {
     private final LongSupplier epochMillis;
     private final RoomRetention retention;
     private final ChatClock clock;
+    private final MajorityTime time;
     private final Map<String, Long> sequences = new HashMap<>();
     private final Rooms rooms;
     private final ChatHistory history;
@@ -64,12 +65,13 @@ public final class Chat implements AutoCloseable {
         this.epochMillis = epochMillis;
         this.retention = config.retention();
         this.clock = new ChatClock(epochMillis.getAsLong(), history.clock());
+        this.time = new MajorityTime(mesh::peers, nanos, epochMillis);
         this.rooms = new Rooms(history);
         this.history = history;
         this.writer = new HistoryWriter(history, clock, this::maintain);
         this.deletions =
                 new Deletions(mesh, DELETIONS_SERVICE, CountedLimit.ROOM_DELETIONS, new Eraser(history), nanos);
-        this.links = new ChatReplication(mesh, self, clock, rooms, writer, deletions);
+        this.links = new ChatReplication(mesh, self, clock, time, rooms, writer, deletions);
         this.retainAtNanos = nanos.getAsLong() + config.patience().toNanos();
     }
 
@@ -109,7 +111,7 @@ public final class Chat implements AutoCloseable {
         long now = nanos.getAsLong();
         if (now - retainAtNanos >= 0) {
             retainAtNanos = now + RETAIN_EVERY.toNanos();
-            rooms.retain(retention, epochMillis.getAsLong(), links.stable());
+            rooms.retain(retention, time.millis(), links.stable());
             if (writer.isIdle()) {
                 rooms.removeBlank();
             }
@@ -193,10 +195,11 @@ public final class Chat implements AutoCloseable {
      * @return empty when too much waits to be written
      */
     private Optional<Pending> write(String name, String user, String text, Origin origin) {
+        // A message dated by a clock that is far behind would expire at once.
+        long atMillis = Math.max(epochMillis.getAsLong(), time.millis());
         synchronized (clock) {
             long sequence = sequences.getOrDefault(name, lastErased) + 1;
-            ChatMessage message = new ChatMessage(
-                    name, new ChatId(clock.tick(), self), sequence, user, text, epochMillis.getAsLong());
+            ChatMessage message = new ChatMessage(name, new ChatId(clock.tick(), self), sequence, user, text, atMillis);
             Pending pending = links.expect(message);
             if (!writer.offer(new HistoryWriter.Work(List.of(message), () -> durable(pending, origin)))) {
                 links.expectNoMore(pending);

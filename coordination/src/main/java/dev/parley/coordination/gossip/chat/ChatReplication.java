@@ -58,6 +58,7 @@ final class ChatReplication implements PeerService {
     private final Mesh mesh;
     private final Author self;
     private final ChatClock clock;
+    private final MajorityTime time;
     private final Rooms rooms;
     private final HistoryWriter writer;
     private final Deletions deletions;
@@ -110,10 +111,18 @@ final class ChatReplication implements PeerService {
         }
     }
 
-    ChatReplication(Mesh mesh, Author self, ChatClock clock, Rooms rooms, HistoryWriter writer, Deletions deletions) {
+    ChatReplication(
+            Mesh mesh,
+            Author self,
+            ChatClock clock,
+            MajorityTime time,
+            Rooms rooms,
+            HistoryWriter writer,
+            Deletions deletions) {
         this.mesh = mesh;
         this.self = self;
         this.clock = clock;
+        this.time = time;
         this.rooms = rooms;
         this.writer = writer;
         this.deletions = deletions;
@@ -121,6 +130,7 @@ final class ChatReplication implements PeerService {
 
     void start() {
         mesh.register(Chat.SERVICE, this);
+        mesh.register(MajorityTime.SERVICE, time);
         comparing.start();
     }
 
@@ -379,6 +389,7 @@ final class ChatReplication implements PeerService {
             }
         }
         if (lane == LinkType.DATA) {
+            mesh.send(peer.node(), MajorityTime.SERVICE, Priority.CHAT, time.report());
             mesh.send(peer.node(), Chat.SERVICE, Priority.CHAT, digest().encode());
         }
     }
@@ -390,6 +401,7 @@ final class ChatReplication implements PeerService {
             if (!mesh.peers().isEmpty()) {
                 ChatGossip.Digest digest = digest();
                 if (schedule.isDue(digest, mesh.reachable())) {
+                    mesh.sendToAll(MajorityTime.SERVICE, Priority.CHAT, time.report());
                     mesh.sendToAll(Chat.SERVICE, Priority.CHAT, digest.encode());
                 }
             }

@@ -206,6 +206,34 @@ class ChatTest {
         awaitSameEverywhere();
     }
 
+    @Test
+    @Tag("slow")
+    void messagesExpireByTheClocksOfAMajority() {
+        config = new ChatConfig(
+                new RoomRetention(2, Duration.ofDays(90).toMillis(), 1 << 30),
+                Duration.ZERO,
+                ChatConfig.DEFAULT.tables());
+        daysAhead.put("n3", 365);
+        kill("n3");
+        trio.start("n3", this::open);
+        trio.awaitWhole();
+        for (int i = 0; i < 3; i++) {
+            posted("n1", "text " + i);
+        }
+        // Only n3 limits the count, so the loss of the first message shows that n3 has applied its limits.
+        await().atMost(PATIENCE).until(() -> history("n1").size() < 3);
+        assertEquals(acknowledged.subList(1, 3), history("n1"));
+
+        daysAhead.put("n2", 365);
+        NODES.forEach(node -> await().atMost(PATIENCE).until(() -> history(node).isEmpty()));
+
+        await().atMost(PATIENCE).until(() -> {
+            posted("n1", "from the clock that is now behind");
+            return acknowledged.getLast().atMillis()
+                    > System.currentTimeMillis() + Duration.ofDays(364).toMillis();
+        });
+    }
+
     private static void wipe(Path place) throws IOException {
         try (Stream<Path> all = Files.walk(place)) {
             for (Path file : all.sorted(Comparator.reverseOrder()).toList()) {
