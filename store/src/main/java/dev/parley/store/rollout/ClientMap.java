@@ -9,7 +9,6 @@ import dev.parley.store.data.RevisionRecord;
 import dev.parley.store.data.RevisionRecord.Change;
 import dev.parley.store.data.Version;
 import dev.parley.store.data.Version.Live;
-import dev.parley.store.turns.Turns;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -108,8 +107,7 @@ public record ClientMap(MapView source, ConfigClient client, Reader reader, Set<
 
     @Override
     public Optional<RevisionRecord> revision(long revision) {
-        // A large record was decoded within a turn, and must not stay in memory during a wait for the next one.
-        return source.revision(revision).map(record -> Turns.exempt(() -> seen(record)));
+        return source.revision(revision).map(this::seen);
     }
 
     @Override
@@ -120,13 +118,14 @@ public record ClientMap(MapView source, ConfigClient client, Reader reader, Set<
                 : stable;
     }
 
-    private RevisionRecord seen(RevisionRecord record) {
+    /** What a record of the source has changed for this client. */
+    public RevisionRecord seen(RevisionRecord record) {
         List<Change> changes = new ArrayList<>(record.changes().size());
         Set<Key> paths = new HashSet<>();
         for (Change change : record.changes()) {
             if (change.keyspace() != Keyspace.CONFIG && change.keyspace() != Keyspace.CONFIG_TRAIL) {
                 changes.add(change);
-            } else if (paths.add(change.key()) && isSeen(change.key(), record.revision())) {
+            } else if (paths.add(change.key()) && isSeen(change, record.revision())) {
                 changes.add(new Change(Keyspace.CONFIG, change.key()));
             }
         }
@@ -135,7 +134,12 @@ public record ClientMap(MapView source, ConfigClient client, Reader reader, Set<
     }
 
     /** A watch examines the changes of all paths before it selects its own, so this lookup does not make the client a reader. */
-    private boolean isSeen(Key path, long revision) {
+    private boolean isSeen(Change change, long revision) {
+        Key path = change.key();
+        Optional<Live> trail = source.liveAt(Keyspace.CONFIG_TRAIL, path, revision);
+        if (change.keyspace() == Keyspace.CONFIG && trail.isEmpty()) {
+            return true; // Without a roll-out, every client sees the change, so its value need not be read.
+        }
         return new ClientMap(source, client, Reader.NOBODY, withheld)
                 .at(Keyspace.CONFIG, path, revision)
                 .filter(version -> version.modRevision() == revision)

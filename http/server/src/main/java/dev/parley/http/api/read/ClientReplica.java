@@ -3,13 +3,14 @@ package dev.parley.http.api.read;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
-import dev.parley.store.data.MapView;
 import dev.parley.store.data.ReadThrough;
+import dev.parley.store.data.RevisionRecord;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.rollout.ClientMap;
 import dev.parley.store.rollout.ConfigClient;
 import dev.parley.store.storage.StateStore;
 import dev.parley.store.storage.StateView;
+import dev.parley.store.turns.Turns;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -22,7 +23,13 @@ import java.util.function.Consumer;
  */
 public record ClientReplica(Replica replica, ConfigClient client, ClientMap.Reader reader) implements Replica {
     /** @param source what the client sees of the state */
-    private record ClientView(StateView state, MapView source) implements StateView, ReadThrough {
+    private record ClientView(StateView state, ClientMap source) implements StateView, ReadThrough {
+        /** A large record is decoded within a turn, and must not stay in memory during a wait for the next one. */
+        @Override
+        public Optional<RevisionRecord> revision(long revision) {
+            return state.revision(revision).map(record -> Turns.exempt(() -> source.seen(record)));
+        }
+
         @Override
         public StateStore.Position position() {
             return state.position();

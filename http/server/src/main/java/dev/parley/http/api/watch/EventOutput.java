@@ -140,7 +140,7 @@ public final class EventOutput implements AutoCloseable {
 
     private Optional<Charged> tryCharge(Source source, int buffered) throws IOException {
         Turns.step(0); // another watcher may render the segment while this one waits for its turn
-        Optional<EventSegment> known = source.id().flatMap(shared::find);
+        Optional<EventSegment> known = find(source.id());
         EventSegment segment = known.isPresent() ? known.get() : render(source);
         int length = segment.json.length;
         if (length == 0 || (buffered + length <= BUFFERED_BYTES_MAX && mayBuffer(buffered + length))) {
@@ -148,6 +148,11 @@ public final class EventOutput implements AutoCloseable {
         }
         return shared.use(segment, (1L + copies) * Math.min(length, PIECE_BYTES), memory)
                 .map(use -> new Charged(use.message(), Optional.of(use.release())));
+    }
+
+    /** The segment with this id, if a watcher has rendered it recently. */
+    Optional<EventSegment> find(Optional<Object> id) {
+        return id.flatMap(shared::find);
     }
 
     private EventSegment render(Source source) throws IOException {

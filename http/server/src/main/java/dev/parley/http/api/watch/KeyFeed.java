@@ -110,20 +110,24 @@ final class KeyFeed implements WatchFeed {
         Step.Changed changed = found.orElseThrow();
         found = Optional.empty();
         json.name("revision").number(changed.revision()).name("events").array();
-        int next = output.write(json, out, segment(changed, 0));
+        int next = output.write(json, out, segment(changed, 0, output));
         while (next != EventSegment.END) {
             output.closeView();
             Turns.take();
-            next = output.write(json, out, segment(changed, next));
+            next = output.write(json, out, segment(changed, next, output));
         }
         json.endArray();
     }
 
-    private EventOutput.Source segment(Step.Changed changed, int first) {
+    private EventOutput.Source segment(Step.Changed changed, int first, EventOutput output) {
         Optional<Object> id = dependsOnCaller() ? Optional.empty() : Optional.of(new SegmentId(events, changed, first));
         return new EventOutput.Source(id, changed.revision(), view -> {
             MapView visible = redactor.isPresent() ? redactor.get().redact(view, view) : view;
             List<Key> keys = changed.keys(view);
+            Optional<EventSegment> renderedMeanwhile = output.find(id); // reading the keys may have waited for a turn
+            if (renderedMeanwhile.isPresent()) {
+                return renderedMeanwhile.get();
+            }
             return Turns.exempt(() -> events.render(visible, changed.revision(), keys, first, this::isReadable));
         });
     }

@@ -12,19 +12,30 @@ import java.util.Optional;
  */
 final class SharedSegments {
     private static final int IDS_MAX = 64;
+    private static final int NEWEST_BYTES_MAX = 8 << 20;
 
     private final SharedMessages<EventSegment> inUse = new SharedMessages<>();
 
-    /** Fast clients are served one after the other. Weak values let them share the rendering without keeping anything alive. */
+    /** Finds the segments that are still in memory, and keeps none of them alive. */
     private final Cache<Object, EventSegment> byId =
             CacheBuilder.newBuilder().weakValues().maximumSize(IDS_MAX).build();
+
+    /** Fast clients are served one after the other, so the newest segments stay until the collector needs their memory. */
+    private final Cache<Object, EventSegment> newest = CacheBuilder.newBuilder()
+            .softValues()
+            .concurrencyLevel(1)
+            .maximumWeight(NEWEST_BYTES_MAX)
+            .weigher((Object id, EventSegment segment) -> Math.max(segment.json.length, NEWEST_BYTES_MAX / IDS_MAX))
+            .build();
 
     Optional<EventSegment> find(Object id) {
         return Optional.ofNullable(byId.getIfPresent(id));
     }
 
     void remember(Object id, EventSegment segment) {
-        byId.put(id, segment);
+        EventSegment original = inUse.find(segment).orElse(segment);
+        byId.put(id, original);
+        newest.put(id, original);
     }
 
     /** As {@link SharedMessages#use}. */
