@@ -306,7 +306,9 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
     /** For HTTP/1.1 only, where Jetty waits for input during a request only if the request's body is being read. */
     @Override
     public Duration stalledFor() {
-        return isFillInterested() || isWriteBlocked() ? clock.sinceProgress() : Duration.ZERO;
+        // A WebSocket always listens, even while its client is waiting for the node.
+        boolean awaitsBody = isFillInterested() && within(getConnection()) instanceof HttpConnection;
+        return awaitsBody || isWriteBlocked() ? clock.sinceProgress() : Duration.ZERO;
     }
 
     @Override
