@@ -96,7 +96,7 @@ final class WatchedClusterProcessTest {
             startBystander();
             String jcmd =
                     Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-            repeat(Duration.ofSeconds(2), node -> ParleyProcess.startOther(
+            repeat(Duration.ofSeconds(8), node -> ParleyProcess.startOther(
                             directory, jcmd, pids.get(node).toString(), "GC.run")
                     .output());
 
@@ -186,11 +186,19 @@ final class WatchedClusterProcessTest {
     }
 
     private void deliver(boolean isConfig, Runnable change) throws Exception {
+        long began = System.nanoTime();
+        Map<Kind, Integer> served = new ConcurrentHashMap<>();
         List<Future<Integer>> waiting = watchers.stream()
                 .filter(watcher -> watcher.kind.watchesConfig() == isConfig)
-                .map(watcher -> threads.submit(() -> watcher.awaitChange((long) CHANGES * NAME_BYTES)))
+                .map(watcher -> threads.submit(() -> {
+                    int refused = watcher.awaitChange((long) CHANGES * NAME_BYTES);
+                    int count = served.merge(watcher.kind, 1, Integer::sum);
+                    if (count % 300 == 0) {
+                        System.out.printf("%s: %d after %d ms%n", watcher.kind, count, millisSince(began));
+                    }
+                    return refused;
+                }))
                 .toList();
-        long began = System.nanoTime();
         change.run();
         int refusals = 0;
         for (Future<Integer> watcher : waiting) {

@@ -18,6 +18,8 @@ final class PacedWork {
     /** An allowance for the stack and the buffers of a waiting request. */
     static final long BASE_BYTES = 32 << 10;
 
+    private static final long SMALL_BYTES = 4 << 10;
+
     static final int BYTES_PER_STEP = 64;
 
     /** A request that needs this long for its free steps is mostly idle, like a long poll, and gets new ones. */
@@ -94,11 +96,11 @@ final class PacedWork {
     }
 
     /**
-     * Assumes that the work keeps what it has read since the last check, and an encoded copy. A stream that has read nothing holds only what
-     * its connection has reserved.
+     * Assumes that the work keeps what it has read since the last check, and an encoded copy. A stream that has read almost nothing has no
+     * buffers beyond those that its connection has reserved.
      */
     long heapBytes() {
-        return isResponding() && bytes == 0 && !isHalfDone ? 0 : BASE_BYTES + 2 * bytes;
+        return isResponding() && bytes <= SMALL_BYTES && !isHalfDone ? bytes : BASE_BYTES + 2 * bytes;
     }
 
     Optional<Turns.Retained> retained() {

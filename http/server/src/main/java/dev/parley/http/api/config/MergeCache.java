@@ -109,15 +109,39 @@ public final class MergeCache {
                 rolledOutPaths(read, layers).stream()
                         .map(path -> read.get(Keyspace.CONFIG, path))
                         .toList());
-        Result result = merges.getIfPresent(key);
-        if (result == null) {
-            result = oversized.getIfPresent(key);
+        return find(key).orElseGet(() -> mergeAndKeep(read, key, reserveHeap));
+    }
+
+    private Optional<Result> find(ClientLayers key) {
+        return Optional.ofNullable(merges.getIfPresent(key)).or(() -> Optional.ofNullable(oversized.getIfPresent(key)));
+    }
+
+    /** Stops a merge whose result another request has made meanwhile. */
+    private static final class AlreadyMerged extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private final transient Result result;
+
+        AlreadyMerged(Result result) {
+            super(null, null, false, false);
+            this.result = result;
         }
-        if (result == null) {
-            result = mergeNow(read, prefixes, reserveHeap);
+    }
+
+    /** Many polls miss the cache together and then wait for turns to read the layers, so each looks again before it merges them. */
+    private Result mergeAndKeep(OpenRead read, ClientLayers key, LongConsumer reserveHeap) {
+        try {
+            Result result = mergeNow(read, key.layers().prefixes(), bytes -> {
+                find(key).ifPresent(known -> {
+                    throw new AlreadyMerged(known);
+                });
+                reserveHeap.accept(bytes);
+            });
             (key.heapBytes() + result.heapBytes() > MERGES_BYTES_MAX ? oversized : merges).put(key, result);
+            return result;
+        } catch (AlreadyMerged other) {
+            return other.result;
         }
-        return result;
     }
 
     static boolean isFromArchive(OpenRead read) {

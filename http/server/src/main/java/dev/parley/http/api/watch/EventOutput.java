@@ -106,6 +106,7 @@ public final class EventOutput implements AutoCloseable {
             if (charged.release().isPresent()) {
                 drain(json.rendered(new byte[0]), out); // with the comma
                 Turns.count(events.length);
+                Turns.step(0); // any wait comes before the first piece is copied
                 writeInPieces(events, out);
             } else if (events.length > 0) {
                 json.rendered(events);
