@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
@@ -132,17 +133,27 @@ final class TurnLane {
         }
     }
 
-    /** The waiter that is served next. A lane with waiters always has one, because only half-done waiters hold others back. */
-    Waiter next() {
+    /**
+     * The waiter that is served next. A lane with waiters always has one, because only half-done waiters hold others back.
+     *
+     * @param mustFreeMemory whether waiters that hold what they have read go first; they free it at their next pause
+     */
+    Waiter next(boolean mustFreeMemory) {
+        return first(mustFreeMemory ? PacedWork.BASE_BYTES + 1 : 0)
+                .or(() -> first(0))
+                .orElseThrow();
+    }
+
+    private Optional<Waiter> first(long bytesMin) {
         for (Deque<Waiter> queue : queues.values()) {
             boolean mayBegin =
                     placesByOrigin.getOrDefault(queue.getFirst().party().origin(), 0L) < PLACES - places;
             for (Waiter waiter : queue) {
-                if (mayBegin || waiter.isHalfDone()) {
-                    return waiter;
+                if (waiter.bytes() >= bytesMin && (mayBegin || waiter.isHalfDone())) {
+                    return Optional.of(waiter);
                 }
             }
         }
-        throw new IllegalStateException("nothing waits in the lane " + kind);
+        return Optional.empty();
     }
 }

@@ -182,7 +182,7 @@ final class TurnScheduler {
     private void dispatch() {
         while (holders.size() < turns && !waiters.isEmpty()) {
             TurnLane lane = nextLane().orElseThrow();
-            Waiter next = lane.next();
+            Waiter next = lane.next(lane == lane(Kind.STREAMS) && isCrowded(Kind.STREAMS));
             holders.put(next.work(), new Turn(lane, next.party(), now()));
             lane.moveToBack(next.party());
             next.work().isHalfDone = true;

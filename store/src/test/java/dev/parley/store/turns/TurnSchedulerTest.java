@@ -169,6 +169,19 @@ final class TurnSchedulerTest {
         assertTrue(modest.isHalfDone);
     }
 
+    @Test
+    void aCrowdedLaneFirstServesTheStreamsThatHoldMemory() {
+        PacedWork holder = arriveAsStream(MODEST);
+        arriveAsStream(MODEST);
+        PacedWork loaded = create(GREEDY);
+        loaded.continueStream();
+        loaded.step(1 << 20);
+        arriveAsStream(GREEDY);
+        scheduler.request(loaded, GREEDY);
+        holder.release();
+        assertEquals(List.of(loaded), in(State.HOLDING));
+    }
+
     private record Memtable(long heapBytes) implements Turns.Retained {}
 
     @Test
