@@ -17,6 +17,7 @@ import dev.parley.store.config.ChangeFootprint;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.replica.Replica.Refusal;
 import dev.parley.store.replica.Replica.Result;
+import dev.parley.store.turns.Turns;
 import dev.parley.store.view.RememberedAnswers;
 import java.time.Duration;
 import java.util.Optional;
@@ -157,7 +158,10 @@ public final class ChangeAttempts {
             var scoped = new Submission.Idempotency(request.caller().scoped(sent.key()), sent.fingerprint());
             try (OpenRead read = read()) {
                 Optional<Outcome> outcome = RememberedAnswers.find(read.view(), scoped);
-                outcome.ifPresent(found -> request.trail().reached(read.revision()));
+                if (outcome.isPresent()) {
+                    Turns.commit(); // an earlier copy of the request may have had an effect
+                    request.trail().reached(read.revision());
+                }
                 return outcome.map(found -> new Result.Decided(found, read.revision()));
             }
         });
