@@ -241,10 +241,9 @@ final class ParallelChangesTest {
 
     @Test
     void slowChangesSucceedBesideAServiceThatOtherNodesKeepChanging() {
-        succeed(set(1, "busy/_schema", "{'type':'object'}"));
         long good = succeed(set(1, "busy/prod/k", "0")).revision();
         var isDone = new AtomicBoolean();
-        List<CompletableFuture<Void>> writers = IntStream.range(0, 6)
+        List<CompletableFuture<Void>> writers = IntStream.range(0, 16)
                 .mapToObj(writer -> CompletableFuture.runAsync(
                         () -> {
                             while (!isDone.get()) {
@@ -255,12 +254,14 @@ final class ParallelChangesTest {
                 .toList();
         try {
             await().until(() -> send(1, "GET /v1/config/busy/prod/k5").join().succeeded());
-            succeed(set(
-                    1,
-                    "application/prod/hosts",
-                    Collections.nCopies(2_000, "'host'").toString()));
+            // Without a schema, the writers run in parallel, and leave no gap for the two rounds of a rollback.
+            for (int round = 0; round < 3; round++) {
+                succeed(send(1, "POST /v1/config-rollbacks" + TIMEOUT + " {'prefix':'busy/','revision':" + good + "}"));
+            }
             succeed(send(1, "PUT /v1/config-schemas/busy/prod/" + TIMEOUT + " {'type':'integer'}"));
-            succeed(send(1, "POST /v1/config-rollbacks" + TIMEOUT + " {'prefix':'busy/','revision':" + good + "}"));
+            succeed(set(1, "busy/_schema", "{'type':'object'}"));
+            String hosts = Collections.nCopies(2_000, "'host'").toString();
+            succeed(set(1, "application/prod/hosts", hosts));
             succeed(send(1, "DELETE /v1/config/application/prod/hosts" + TIMEOUT));
         } finally {
             isDone.set(true);
