@@ -42,10 +42,6 @@ func (c Condition) addTo(header http.Header) {
 			return earlier == "" || withoutToken(earlier) == withoutToken(c.value)
 		})
 		header.Set(c.header, strings.Join(append(others, c.value), ","))
-		if c.header == "If-Match" && len(others) > 0 {
-			// HTTP accepts any one of several tags. No key has two revisions, so make the request unsatisfiable.
-			header.Set("If-None-Match", "*")
-		}
 	}
 }
 
@@ -56,7 +52,7 @@ func withoutToken(value string) string {
 }
 
 // IfRevision lets a write fail with [ErrConflict] unless the key was last changed in this revision. With 0, the key
-// must not exist. A write with two different revisions always fails, because both must hold.
+// must not exist. Of several other revisions, any one suffices, as in HTTP.
 func IfRevision(revision int64) Condition {
 	if revision == 0 {
 		return Condition{"If-None-Match", "*"}

@@ -81,12 +81,8 @@ func TestKeysAndConditionsReachTheNodeUnchanged(t *testing.T) {
 	}))
 	is(t, client.Delete(ctx, "a b+?/ü", IfRevision(0), Condition{}), nil)
 	is(t, client.Delete(ctx, "/../a", IfRevision(3), FencedBy(&Lock{name: "l", token: 5})), nil)
-	is(t, client.Delete(ctx, "same", IfRevision(3), IfRevision(3)), nil)
-	is(t, client.Delete(ctx, "both", IfRevision(3), IfRevision(4)), nil)
 	equal(t, seen.String(), `/v1/kv/a%20b%2B%3F/%C3%BC [] [] [*] []
 /v1/kv//%2E%2E/a [/v1/kv//%2E%2E/a] ["3"] [] [l:5]
-/v1/kv/same [] ["3"] [] []
-/v1/kv/both [] ["3","4"] [*] []
 `)
 }
 

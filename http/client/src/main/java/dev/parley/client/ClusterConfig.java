@@ -68,15 +68,11 @@ public final class ClusterConfig {
 
     /**
      * Returns a view whose change of one path is refused with {@code precondition-failed} unless the entry has this revision.
+     * An entry has only one revision, so this one replaces that of an earlier call.
      *
      * @param revision 0 if the entry must not exist
-     * @throws IllegalStateException if this view already requires another revision, because both cannot hold
      */
     public ClusterConfig ifRevision(long revision) {
-        if (requiredRevision.orElse(revision) != revision) {
-            throw new IllegalStateException("this view already requires revision " + requiredRevision.getAsLong()
-                    + "; call ifRevision on a view without that condition");
-        }
         return new ClusterConfig(nodes, OptionalLong.of(revision), fences, unchangedSince, waitsForAll, fields);
     }
 

@@ -197,10 +197,13 @@ abstract class ClientCallsContract {
     }
 
     @Test
-    void aSecondRevisionDoesNotReplaceTheFirst() {
-        ClusterConfig absent = client().config().ifRevision(0).withComment("why");
-        assertThrows(IllegalStateException.class, () -> absent.ifRevision(7));
-        absent.ifRevision(0).setClusterWide("k", 1);
+    void aViewCanFollowTheRevisionOfItsEntry() {
+        ClusterConfig config = client().config().ifRevision(0);
+        for (int value = 0; value < 3; value++) {
+            config = config.ifRevision(config.setClusterWide("k", value).revision());
+        }
+        ClusterConfig outdated = config.ifRevision(0);
+        assertThrows(ParleyException.class, () -> outdated.setClusterWide("k", 3));
     }
 
     @Test
