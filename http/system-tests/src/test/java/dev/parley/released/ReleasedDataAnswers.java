@@ -102,6 +102,7 @@ final class ReleasedDataAnswers {
             JsonNode found = answer.json();
             if (found.path("items") instanceof ArrayNode items) {
                 items.removeIf(ReleasedDataFleet::owns);
+                items.removeIf(ReleasedDataChanges::owns);
             }
             for (String member : exchange.path("without").asText().split(",")) {
                 remove(member, expected);

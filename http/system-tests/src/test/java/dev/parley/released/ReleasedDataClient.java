@@ -22,11 +22,15 @@ record ReleasedDataClient(int port) {
 
     record Answer(int status, String body) {
         JsonNode json() {
-            try {
-                return JSON.readTree(body);
-            } catch (IOException malformed) {
-                throw new AssertionError("no JSON: " + body, malformed);
-            }
+            return parse(body);
+        }
+    }
+
+    static JsonNode parse(String text) {
+        try {
+            return JSON.readTree(text);
+        } catch (IOException malformed) {
+            throw new AssertionError("no JSON: " + text, malformed);
         }
     }
 

@@ -39,6 +39,12 @@ final class ReleasedDataCluster implements AutoCloseable {
         return clients;
     }
 
+    String endpoints() {
+        return clients.stream()
+                .map(client -> "http://127.0.0.1:" + client.port())
+                .collect(Collectors.joining(","));
+    }
+
     ReleasedDataNode node(int node) {
         return running[node];
     }

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +47,9 @@ final class ReleasedDataDowngradeTest {
 
             cluster.say("held");
             var upgraded = ReleasedDataWrites.through(cluster.client(2), SERVICE);
+            try (var changes = new ReleasedDataChanges(cluster.clients())) {
+                changes.awaitProgressBeside(() -> cluster.allHoldTheSame("under parallel changes"));
+            }
             awaitAllCurrent(cluster);
             Path backup = directory.resolve("backup");
             first.download("/v1/backup", backup);
@@ -62,11 +64,8 @@ final class ReleasedDataDowngradeTest {
     }
 
     private void goBackDuringRollout(ReleasedDataCluster cluster) throws IOException {
-        String endpoints = cluster.clients().stream()
-                .map(client -> "http://127.0.0.1:" + client.port())
-                .collect(Collectors.joining(","));
         try (var canary = new ReleasedDataInstance(
-                        directory.resolve("canary"), today, endpoints, SERVICE + "/prod", "zone=a");
+                        directory.resolve("canary"), today, cluster.endpoints(), SERVICE + "/prod", "zone=a");
                 var load = new ReleasedDataLoad(cluster.clients())) {
             canary.awaitRunning("1-1");
             ReleasedDataRollout.start(cluster.client(1), ROLLED_OUT, "2");
@@ -83,10 +82,7 @@ final class ReleasedDataDowngradeTest {
         }
     }
 
-    /**
-     * The release must also rebuild its tables from what today's build has written. No client calls the node meanwhile, because version 1.2
-     * can answer 403 while it replays a time of enforcement. {@code ReplayingNodeTest} covers that case for today's build.
-     */
+    /** The release must also rebuild its tables from what today's build has written. */
     private void rebuildTables(ReleasedDataCluster cluster) throws IOException {
         cluster.node(3).stop();
         Files.move(directory.resolve("n3/tables"), directory.resolve("n3-tables"));

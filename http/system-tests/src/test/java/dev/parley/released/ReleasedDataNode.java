@@ -4,6 +4,7 @@ import dev.parley.fixture.TestProgram;
 import dev.parley.http.cli.fixture.BusyMachine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,7 +44,11 @@ final class ReleasedDataNode implements AutoCloseable {
      * @param output a file that gets what it prints
      */
     static ReleasedDataNode start(String classPath, int port, Path output, String... arguments) {
-        List<String> command = TestProgram.java(classPath, MAIN);
+        return start(classPath, MAIN, port, output, arguments);
+    }
+
+    static ReleasedDataNode start(String classPath, String main, int port, Path output, String... arguments) {
+        List<String> command = TestProgram.java(classPath, main);
         command.addAll(List.of(arguments));
         var builder = new ProcessBuilder(command)
                 .directory(output.getParent().toFile())
@@ -104,6 +109,16 @@ final class ReleasedDataNode implements AutoCloseable {
         }
     }
 
+    /** Its output so far, without a line that it is still writing. */
+    List<String> completeLines() {
+        try {
+            String text = new String(Files.readAllBytes(output), StandardCharsets.UTF_8);
+            return text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
     /** The end of what it said. */
     private String printed() {
         try {
@@ -136,7 +151,7 @@ final class ReleasedDataNode implements AutoCloseable {
         }
     }
 
-    private static boolean isInTime(BooleanSupplier condition) {
+    static boolean isInTime(BooleanSupplier condition) {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > deadline) {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,7 +20,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Three nodes of a released build are replaced by today's, one after the other, while clients write and read. Until the last
- * one is replaced, a node can be put back to the released build.
+ * one is replaced, a node can be put back to the released build. The upgrade from the newest release also runs under parallel changes of
+ * the configuration, which that release's clients watch.
  */
 @Tag("extended")
 @ParameterizedClass
@@ -34,6 +36,8 @@ final class ReleasedDataUpgradeTest {
     private final ReleasedDataAnswers answers;
     private final String released;
     private ReleasedDataCluster cluster;
+    private Optional<ReleasedDataChanges> changes = Optional.empty();
+    private Optional<ReleasedDataWatchers> watchers = Optional.empty();
     private int replacements;
 
     ReleasedDataUpgradeTest(ReleasedDataFixture release) {
@@ -57,7 +61,9 @@ final class ReleasedDataUpgradeTest {
 
     @AfterEach
     void close() {
+        watchers.ifPresent(ReleasedDataWatchers::close);
         cluster.close();
+        changes.ifPresent(ReleasedDataChanges::close);
     }
 
     private ReleasedDataClient client(int node) {
@@ -75,19 +81,25 @@ final class ReleasedDataUpgradeTest {
     /** Stops one node, starts another build on its directory, and finds everything there through it. */
     private void replace(int node, String build, ReleasedDataLoad load) throws IOException {
         cluster.restart(node, build);
-        load.awaitProgress();
         replacements++;
         String where = "replacement " + replacements + ", node " + node
                 + (build.equals(released) ? " of the released build" : " of today's build");
         ReleasedDataAnswers expected =
                 build.equals(released) ? release.uncorrectedRestoredAnswers().lasting() : answers;
-        expected.assertSame(client(node), where);
-        answers.awaitProcess(client(node));
+        besideChanges(() -> {
+            load.awaitProgress();
+            expected.assertSame(client(node), where);
+            answers.awaitProcess(client(node));
+        });
         if (release.hasUsersAndRollouts()) {
             ReleasedDataRollout.assertUnderWay(client(node), ROLLED_OUT, "50");
         }
         cluster.allHoldTheSame("after " + where);
         assertEquals(List.of(), load.violations(), where);
+    }
+
+    private void besideChanges(Runnable checks) {
+        changes.ifPresentOrElse(running -> running.awaitProgressBeside(checks), checks);
     }
 
     @Test
@@ -135,8 +147,14 @@ final class ReleasedDataUpgradeTest {
             // The restore has ended the roll-outs of the fixture.
             ReleasedDataRollout.start(client(1), ROLLED_OUT, "50");
         }
+        if (release.folder().endsWith(Recordings.RELEASES.getLast())) {
+            changes = Optional.of(new ReleasedDataChanges(cluster.clients()));
+            watchers = changes.map(
+                    running -> new ReleasedDataWatchers(directory, cluster, released, running.firstRevision()));
+        }
         try (var load = new ReleasedDataLoad(cluster.clients())) {
             load.awaitProgress();
+            besideChanges(() -> watchers.ifPresent(ReleasedDataWatchers::awaitWatching));
             cluster.say("released");
             replace(1, today, load);
             replace(2, today, load);
@@ -153,10 +171,16 @@ final class ReleasedDataUpgradeTest {
             copy(directory.resolve("n2"), directory.resolve("n2-before-upgrade"));
             replace(2, today, load);
             replace(3, today, load);
-            cluster.say("upgraded");
+            changes.ifPresent(ReleasedDataChanges::requireSerialChanges);
+            besideChanges(() -> cluster.say("upgraded"));
             load.finish();
             assertEquals(List.of(), load.violations());
         }
+        watchers.ifPresent(watching -> {
+            watching.assertNothingMissed(changes.orElseThrow().finish());
+            watching.close();
+            cluster.allHoldTheSame("after the last change");
+        });
     }
 
     /** Node 2 forgets a write and forms a majority with node 3, which missed that write. Only node 1 still has it. */
