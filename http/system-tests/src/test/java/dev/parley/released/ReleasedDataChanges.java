@@ -27,9 +27,12 @@ final class ReleasedDataChanges implements AutoCloseable {
 
     private static final long PAUSE_NANOS_MIN = 500_000_000;
     private static final long PAUSE_NANOS_MAX = 3_000_000_000L;
-    private static final String TIMEOUT = "?timeout=15s";
+    private static final String TIMEOUT = "timeout=15s";
 
-    /** The method, the path and the body. Nothing changes {@code fixed}, so its rollback is empty. */
+    /**
+     * The method, the path and the body. Nothing changes {@code fixed}, so its rollback is empty. The fixture protects a profile of every
+     * service, and with it the service's schema.
+     */
     private static final List<String> KINDS = """
             PUT /v1/config/parallel/prod/pool ROUND
             PUT /v1/config/parallel/prod/city "M\\u00fcnchen ROUND"
@@ -38,7 +41,7 @@ final class ReleasedDataChanges implements AutoCloseable {
             POST /v1/config-rollbacks {"prefix":"parallel/prod/db/","revision":FIRST}
             POST /v1/config-rollbacks {"path":"parallel/prod/fixed","revision":FIRST}
             PUT /v1/config-schemas/parallel/prod/db/port {"type":"integer","minimum":-ROUND}
-            PUT /v1/config/parallel/_schema {"properties":{"pool":{"type":"integer","minimum":-ROUND}}}
+            PUT /v1/config/parallel/_schema?emergency=upgrade {"properties":{"pool":{"type":"integer","minimum":-ROUND}}}
             """.lines().toList();
 
     private record Attempt(int kind, int node) {}
@@ -57,7 +60,7 @@ final class ReleasedDataChanges implements AutoCloseable {
     ReleasedDataChanges(List<ReleasedDataClient> nodes) {
         this.nodes = nodes;
         firstRevision =
-                post("/v1/config-releases" + TIMEOUT, """
+                post("/v1/config-releases?" + TIMEOUT, """
                 {"changes":[{"path":"parallel/prod/db/host","value":"db-0"},{"path":"parallel/prod/db/port","value":0},
                 {"path":"parallel/prod/fixed","value":true}]}""").path("revision").asLong();
         sealed = post("/v1/config-seals", "{\"layer\":\"" + LAYER + "\",\"value\":\"hunter2\"}")
@@ -170,9 +173,10 @@ final class ReleasedDataChanges implements AutoCloseable {
     /** Empty unless the change was acknowledged. */
     private Optional<JsonNode> send(int node, String request, String key, boolean isStrict) {
         String[] parts = request.split(" ", 3);
+        String target = parts[1] + (parts[1].contains("?") ? "&" : "?") + TIMEOUT;
         Answer answer;
         try {
-            answer = nodes.get(node).sendJson(parts[0], parts[1] + TIMEOUT, parts[2], "Idempotency-Key", key);
+            answer = nodes.get(node).sendJson(parts[0], target, parts[2], "Idempotency-Key", key);
         } catch (UncheckedIOException beingReplaced) {
             return Optional.empty();
         }
