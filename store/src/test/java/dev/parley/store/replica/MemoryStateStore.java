@@ -8,6 +8,7 @@ import dev.parley.store.data.StateMap;
 import dev.parley.store.log.LogIndex;
 import dev.parley.store.storage.StateStore;
 import dev.parley.store.storage.StateView;
+import dev.parley.store.turns.LockedWaitCheck;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiConsumer;
@@ -160,6 +161,7 @@ public final class MemoryStateStore implements StateStore {
 
         @Override
         public MapView source() {
+            LockedWaitCheck.onRead();
             return map;
         }
 

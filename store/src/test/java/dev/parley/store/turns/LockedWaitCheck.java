@@ -66,6 +66,14 @@ public final class LockedWaitCheck implements BeforeAllCallback, AfterAllCallbac
                 List.of(), lockedPlaces(), "This code may wait for a turn while it holds a lock; see Turns.exempt");
     }
 
+    /** Lets the in-memory store report a read, at which real tables might wait for a turn. */
+    public static void onRead() {
+        Runnable observer = PacedWork.waitObserver;
+        if (observer != null && Turns.party().isPresent()) {
+            observer.run();
+        }
+    }
+
     List<String> lockedPlaces() {
         return lockedByPlace.keySet().stream()
                 .filter(lockedByPlace::get)
