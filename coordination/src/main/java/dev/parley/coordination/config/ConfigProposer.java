@@ -285,7 +285,8 @@ public final class ConfigProposer {
 
     /** A node that has just started is no member yet, for a moment; until then it has no vote. */
     public Result submit(Submission submission, long deadline) {
-        while (!isMember()) {
+        boolean needsVotes = !(submission.command().unconditional() instanceof ConfigCommand.PutSchema);
+        while (needsVotes && !isMember()) {
             if (left(deadline).isZero()) {
                 return new Result.NotApplied(Replica.Refusal.NOT_READY);
             }

@@ -1,5 +1,7 @@
 package dev.parley.http.api.answer;
 
+import dev.parley.store.config.CommitGuard;
+import dev.parley.store.data.Key;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -131,7 +133,7 @@ class OutcomesTest {
     @Test
     void aSchemaIsJudgedAgainUnderItsIdempotencyKeyAndItsAnswerToldAgain() {
         Deque<Outcome> outcomes =
-                new ArrayDeque<>(List.of(new Outcome.Superseded("newer values"), new Outcome.SchemaStored(6, true)));
+                new ArrayDeque<>(List.of(CommitGuard.overtakenSchema(Key.of("a")), new Outcome.SchemaStored(6, true)));
         Map<String, Outcome> remembered = new HashMap<>();
         Function<Submission, Result> results = submission -> {
             String key = submission.idempotency().orElseThrow().key();
