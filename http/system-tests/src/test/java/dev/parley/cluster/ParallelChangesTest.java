@@ -241,9 +241,14 @@ final class ParallelChangesTest {
 
     @Test
     void slowChangesSucceedBesideAServiceThatOtherNodesKeepChanging() {
-        long good = succeed(set(1, "busy/prod/k", "0")).revision();
+        // Comparing so many entries takes longer than any gap between the writers' commits.
+        String entries = IntStream.range(0, 5_000)
+                .mapToObj(i -> "{'path':'busy/k" + i + "','value':0}")
+                .collect(Collectors.joining(",", " {'changes':[", "]}"));
+        String release = "POST /v1/config-releases" + TIMEOUT + entries;
+        long good = succeed(send(1, release)).revision();
         var isDone = new AtomicBoolean();
-        List<CompletableFuture<Void>> writers = IntStream.range(0, 16)
+        List<CompletableFuture<Void>> writers = IntStream.range(0, 8)
                 .mapToObj(writer -> CompletableFuture.runAsync(
                         () -> {
                             while (!isDone.get()) {
@@ -254,7 +259,6 @@ final class ParallelChangesTest {
                 .toList();
         try {
             await().until(() -> send(1, "GET /v1/config/busy/prod/k5").join().succeeded());
-            // Without a schema, the writers run in parallel, and leave no gap for the two rounds of a rollback.
             for (int round = 0; round < 3; round++) {
                 succeed(send(1, "POST /v1/config-rollbacks" + TIMEOUT + " {'prefix':'busy/','revision':" + good + "}"));
             }
