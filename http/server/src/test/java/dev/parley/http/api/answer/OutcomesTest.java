@@ -1,7 +1,5 @@
 package dev.parley.http.api.answer;
 
-import dev.parley.store.config.CommitGuard;
-import dev.parley.store.data.Key;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +11,8 @@ import dev.parley.http.server.TestServer;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.Submission;
+import dev.parley.store.config.CommitGuard;
+import dev.parley.store.data.Key;
 import dev.parley.store.replica.Replica.Reading;
 import dev.parley.store.replica.Replica.Refusal;
 import dev.parley.store.replica.Replica.Result;
