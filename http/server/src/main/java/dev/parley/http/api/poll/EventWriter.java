@@ -31,9 +31,18 @@ public final class EventWriter {
 
     /** Begins the stream with the time after which a client shall reconnect. */
     public EventWriter(OutputStream out, LongSupplier nanos) throws IOException {
+        this(out, nanos, "");
+    }
+
+    /**
+     * Also sends the position at which the stream begins, so that a client can resume before it has received an event.
+     *
+     * @param firstId ASCII, empty for none
+     */
+    public EventWriter(OutputStream out, LongSupplier nanos, String firstId) throws IOException {
         this.out = out;
         this.nanos = nanos;
-        json.ascii(RETRY);
+        json.ascii(firstId.isEmpty() ? RETRY : RETRY.stripTrailing() + "\nid: " + firstId + "\n\n");
         flush();
     }
 
