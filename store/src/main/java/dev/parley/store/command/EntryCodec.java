@@ -35,7 +35,7 @@ import java.util.zip.CRC32C;
  */
 public final class EntryCodec {
     /** Highest level that this program reads, and writes once the cluster agreed on it. */
-    public static final int FORMAT_LEVEL = 20;
+    public static final int FORMAT_LEVEL = 21;
 
     /**
      * The level that adds secrets, releases that are large or conditional on prefixes, the archive of configuration history, the event
@@ -93,6 +93,9 @@ public final class EntryCodec {
 
     /** From this level on, the commit of a configuration change guards everything that its check has read, and nodes reserve turns. */
     public static final int LEVEL_OF_SERIAL_CHANGES = 20;
+
+    /** From this level on, a chat message names its authenticated user, chat positions are compact, and full backups contain the chat. */
+    public static final int LEVEL_OF_LASTING_CHAT = 21;
 
     public static final int LOWEST_LEVEL = 1;
 
