@@ -885,8 +885,16 @@ schemas:
     history_conflicts: The nodes that hold a different history than this node
     set_aside: Data that the node has set aside and no longer uses
     disk_io: How fast the node's disk responds
+    failures: The last failure for each port of a peer or a ZooKeeper server that this node cannot connect to
     waiting_for: What the node is waiting for before it can become ready
     problem: The internal inconsistency that this node has detected
+  FailedConnection:
+    port: "`http`, or ZooKeeper's `election`, `quorum`, `client` or `login`"
+    address: The address that the node tried
+    cause: The kind of failure, such as `refused`, `timeout`, `wrong_secret` or `certificate_expired`
+    seconds: How long the attempts have been failing
+    what: The failure in words
+    remedy: What an operator can do
   HistoryConflict:
     common_revision: The last revision that both histories are known to share
     local: This node

@@ -46,7 +46,7 @@ final class EnsembleStart {
             case ZooKeeperSettings.Embedded embedded -> {
                 runtime.replica().shut("peers");
                 progress.waitsFor("all peers must be running at the first start, but at least one of "
-                        + messages.urls(embedded.others()) + " is not responding");
+                        + messages.urls(embedded.others()) + " has not accepted this node yet");
                 yield tables.bootstrap()
                         .isFirstFormation(runtime.stop())
                         .filter(first ->

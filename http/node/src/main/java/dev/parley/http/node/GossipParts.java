@@ -1,5 +1,6 @@
 package dev.parley.http.node;
 
+import dev.parley.coordination.failure.ConnectionFailures;
 import dev.parley.coordination.gossip.Mesh;
 import dev.parley.coordination.gossip.MeshConfig;
 import dev.parley.coordination.gossip.PeerIdentity;
@@ -49,9 +50,10 @@ final class GossipParts implements AutoCloseable {
             EnforcementMark mark,
             Replica replica,
             NodeReports reports,
+            ConnectionFailures failures,
             LoopSupervisor parts,
             NodeEnvironment ambient) {
-        var transport = new PeerTransport(cluster.secret(), cluster.peers(), mark::isSet);
+        var transport = new PeerTransport(cluster.secret(), cluster.peers(), mark::isSet, failures);
         var random = new SplittableRandom(self.incarnation().getLeastSignificantBits());
         var mesh = new Mesh(MeshConfig.of(cluster.id(), self, ambient.nanos(), random), transport);
         var groups = Groups.open(mesh, ambient.nanos(), ambient.epochMillis(), parts.part("groups"));

@@ -150,6 +150,7 @@ final class NodeAssembly {
                 mark,
                 runtime.replica(),
                 board.reports(),
+                runtime.failures(),
                 runtime.loops(),
                 environment));
         var progress = new JoinProgress(config.storage().logBytesMax());
@@ -179,6 +180,7 @@ final class NodeAssembly {
                 alarm,
                 disk,
                 board.reports(),
+                runtime.failures(),
                 environment.nanos(),
                 startNanos);
         var stallGuard = new StallGuard(

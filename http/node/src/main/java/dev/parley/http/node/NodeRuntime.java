@@ -1,5 +1,6 @@
 package dev.parley.http.node;
 
+import dev.parley.coordination.failure.ConnectionFailures;
 import dev.parley.coordination.health.LoopSupervisor;
 import dev.parley.http.node.runtime.CloseStack;
 import dev.parley.http.node.runtime.HaltOnFault;
@@ -21,7 +22,8 @@ record NodeRuntime(
         StopSignal stop,
         LoopSupervisor loops,
         HaltOnFault faults,
-        SwitchableReplica replica) {
+        SwitchableReplica replica,
+        ConnectionFailures failures) {
 
     static NodeRuntime in(NodeEnvironment environment) {
         return new NodeRuntime(
@@ -30,7 +32,8 @@ record NodeRuntime(
                 new StopSignal(),
                 new LoopSupervisor(environment.nanos()),
                 new HaltOnFault(),
-                new SwitchableReplica(environment.nanos()));
+                new SwitchableReplica(environment.nanos()),
+                new ConnectionFailures(environment.nanos()));
     }
 
     <R extends AutoCloseable> R own(R resource) {

@@ -1,5 +1,7 @@
 package dev.parley.http.node;
 
+import dev.parley.coordination.failure.ConnectionFailures;
+import dev.parley.coordination.failure.FailedConnection;
 import dev.parley.coordination.gossip.Mesh;
 import dev.parley.coordination.health.DiskStatus;
 import dev.parley.coordination.health.NodeReports;
@@ -33,6 +35,7 @@ record NodeState(
         HistoryAlarm alarm,
         DiskMonitor disk,
         NodeReports reports,
+        ConnectionFailures failures,
         LongSupplier nanos,
         long startNanos)
         implements NodeFacts {
@@ -102,6 +105,11 @@ record NodeState(
     @Override
     public String waitingFor() {
         return progress.waitsFor();
+    }
+
+    @Override
+    public List<FailedConnection> connectionFailures() {
+        return failures.current();
     }
 
     @Override

@@ -3,6 +3,9 @@ package dev.parley.http.node;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.parley.coordination.failure.ConnectionFailures;
+import dev.parley.coordination.failure.FailedConnection.Port;
+import dev.parley.coordination.failure.FailureCause;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.http.WholeAnswer;
 import dev.parley.http.api.cluster.InternalAnswers;
@@ -15,6 +18,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Asks another node of the cluster. */
@@ -25,12 +29,23 @@ final class PeerClient {
     private final String secret;
     private final PeerHttp peers;
     private final Duration patience;
+    private final Optional<ConnectionFailures> failures;
 
     PeerClient(String secret, PeerHttp peers) {
         this(secret, peers, PATIENCE);
     }
 
+    /** A client for peers that ought to answer, whose failures are therefore reported to the operator. */
+    PeerClient(String secret, PeerHttp peers, ConnectionFailures failures) {
+        this(secret, peers, PATIENCE, Optional.of(failures));
+    }
+
     PeerClient(String secret, PeerHttp peers, Duration patience) {
+        this(secret, peers, patience, Optional.empty());
+    }
+
+    private PeerClient(String secret, PeerHttp peers, Duration patience, Optional<ConnectionFailures> failures) {
+        this.failures = failures;
         this.secret = InternalAnswers.headerOf(secret);
         this.peers = peers;
         this.patience = patience;
@@ -64,6 +79,7 @@ final class PeerClient {
                     .header(InternalAnswers.SECRET_HEADER, secret);
             headers.forEach(request::header);
             var answer = WholeAnswer.within(patience, client, request.build(), HttpResponse.BodyHandlers.ofString());
+            failures.ifPresent(record -> report(record, peers.url(url), answer.statusCode()));
             return switch (answer.statusCode()) {
                 case 200 -> new Reply.Answer(JSON.readTree(answer.body()));
                 case 403 -> new Reply.Forbidden();
@@ -74,10 +90,23 @@ final class PeerClient {
         } catch (JsonProcessingException noNode) {
             return new Reply.Nothing("the response is not JSON", false);
         } catch (IOException unreachable) {
-            return new Reply.Nothing(unreachable.getClass().getSimpleName(), !isAboutCertificates(unreachable));
+            failures.ifPresent(record -> record.failed(Port.HTTP, peers.url(url), unreachable));
+            FailureCause cause = FailureCause.of(unreachable);
+            String why = unreachable.getClass().getSimpleName()
+                    + (cause.occursInRestarts() ? "" : ": " + cause.description());
+            return new Reply.Nothing(why, !isAboutCertificates(unreachable));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return new Reply.Nothing("interrupted", false);
+        }
+    }
+
+    /** Reports the status with which a peer has answered a request below {@code /internal}. */
+    static void report(ConnectionFailures failures, String url, int status) {
+        switch (status) {
+            case 200 -> failures.succeeded(Port.HTTP, url);
+            case 403 -> failures.failed(Port.HTTP, url, FailureCause.WRONG_SECRET, "");
+            default -> failures.failed(Port.HTTP, url, FailureCause.OTHER, "HTTP " + status);
         }
     }
 

@@ -1,6 +1,8 @@
 package dev.parley.http.node;
 
 import dev.parley.coordination.OnDemandClient;
+import dev.parley.coordination.failure.ConnectionFailures;
+import dev.parley.coordination.failure.FailedConnection.Port;
 import dev.parley.coordination.gossip.LinkType;
 import dev.parley.coordination.gossip.PeerAddress;
 import dev.parley.coordination.gossip.Transport;
@@ -11,6 +13,7 @@ import dev.parley.store.data.Malformed;
 import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.net.http.WebSocket;
+import java.net.http.WebSocketHandshakeException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +22,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Links to other nodes as WebSockets below {@code /internal}: they need no port of their own. Any thread. */
 final class PeerTransport implements Transport, AutoCloseable {
@@ -30,8 +34,10 @@ final class PeerTransport implements Transport, AutoCloseable {
     private final PeerHttp peers;
     private final OnDemandClient client;
     private final BooleanSupplier enforcesRights;
+    private final ConnectionFailures failures;
 
-    PeerTransport(String secret, PeerHttp peers, BooleanSupplier enforcesRights) {
+    PeerTransport(String secret, PeerHttp peers, BooleanSupplier enforcesRights, ConnectionFailures failures) {
+        this.failures = failures;
         this.enforcesRights = enforcesRights;
         this.secret = InternalAnswers.headerOf(secret);
         this.peers = peers;
@@ -52,11 +58,22 @@ final class PeerTransport implements Transport, AutoCloseable {
         } catch (IllegalArgumentException malformed) {
             throw new LinkFailure("invalid peer URL: " + peer.url());
         }
+        var unused = connecting.whenComplete((socket, failure) -> report(peers.url(peer.url()), failure));
         try {
             return new SocketWire(await(connecting, CONNECT_WITHIN));
         } catch (LinkFailure failure) {
             connecting.thenAccept(WebSocket::abort);
             throw failure;
+        }
+    }
+
+    private void report(String url, @Nullable Throwable failure) {
+        if (failure == null) {
+            failures.succeeded(Port.HTTP, url);
+        } else if (failure.getCause() instanceof WebSocketHandshakeException refusal) {
+            PeerClient.report(failures, url, refusal.getResponse().statusCode());
+        } else {
+            failures.failed(Port.HTTP, url, failure);
         }
     }
 

@@ -221,7 +221,7 @@ final class ReplicaAssembly {
         // Tables that are gone are no beginning: what they followed may be all that is left.
         boolean followsLog =
                 store.log().isPresent() || directory.identity().knownLog().isPresent();
-        var client = new PeerClient(cluster.secret(), cluster.peers());
+        var client = new PeerClient(cluster.secret(), cluster.peers(), runtime.failures());
         return switch (setup.config().zookeeper()) {
             case ZooKeeperSettings.External external ->
                 new BootstrapCheck(external.mayFound(), false, followsLog, List.of(), client);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.coordination.config.HealthQueries;
 import dev.parley.coordination.event.EventLog;
+import dev.parley.coordination.failure.ConnectionFailures;
 import dev.parley.coordination.gossip.LinkType;
 import dev.parley.coordination.gossip.Mesh;
 import dev.parley.coordination.gossip.MeshConfig;
@@ -71,7 +72,8 @@ class PeerLinksTest {
         final Set<Integer> sizesReadOnSelector = ConcurrentHashMap.newKeySet();
 
         LinkedNode(String name, int port, String secret, Path chat) {
-            transport = new PeerTransport(secret, PeerHttp.PLAIN, () -> false);
+            transport =
+                    new PeerTransport(secret, PeerHttp.PLAIN, () -> false, new ConnectionFailures(System::nanoTime));
             mesh = new Mesh(
                     new MeshConfig(
                             "test",

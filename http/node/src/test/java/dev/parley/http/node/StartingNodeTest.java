@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.parley.coordination.failure.ConnectionFailures;
 import dev.parley.coordination.gossip.LinkType;
 import dev.parley.coordination.gossip.PeerAddress;
 import dev.parley.coordination.gossip.Transport;
@@ -225,7 +226,8 @@ final class StartingNodeTest {
             @Override
             public void closed() {}
         };
-        try (var peer = new PeerTransport("the-secret", PeerHttp.PLAIN, () -> enforces)) {
+        try (var peer = new PeerTransport(
+                "the-secret", PeerHttp.PLAIN, () -> enforces, new ConnectionFailures(System::nanoTime))) {
             peer.connect(new PeerAddress("n1", "http://127.0.0.1:" + server.port()), LinkType.DATA, ignoring)
                     .close();
         }

@@ -1,5 +1,6 @@
 package dev.parley.http.api.cluster;
 
+import dev.parley.coordination.failure.FailedConnection;
 import dev.parley.coordination.health.DiskStatus;
 import dev.parley.coordination.plugin.Plugins;
 import dev.parley.store.disk.DiskMonitor;
@@ -64,6 +65,10 @@ public interface NodeFacts {
     /** What keeps this node from joining its cluster, in words; empty once it has joined. */
     default String waitingFor() {
         return "";
+    }
+
+    default List<FailedConnection> connectionFailures() {
+        return List.of();
     }
 
     default List<HistoryConflict> historyConflicts() {

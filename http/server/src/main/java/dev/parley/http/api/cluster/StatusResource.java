@@ -1,5 +1,6 @@
 package dev.parley.http.api.cluster;
 
+import dev.parley.coordination.failure.FailedConnection;
 import dev.parley.coordination.health.DiskStatus;
 import dev.parley.coordination.health.StatusBoard;
 import dev.parley.http.api.read.ReadLevel;
@@ -189,6 +190,7 @@ public final class StatusResource implements Resource {
         }
         facts.diskShortage().ifPresent(shortage -> DiskReport.write(json, shortage));
         facts.ownDisk().ifPresent(disk -> DiskJson.write(json, disk));
+        writeFailures(json, facts.connectionFailures());
         if (!facts.waitingFor().isEmpty()) {
             json.name("waiting_for").text(facts.waitingFor());
         }
@@ -196,5 +198,21 @@ public final class StatusResource implements Resource {
             json.name("problem").text(status.problem());
         }
         return Answer.json(200, json.end());
+    }
+
+    private static void writeFailures(JsonWriter json, List<FailedConnection> failures) {
+        if (failures.isEmpty()) {
+            return;
+        }
+        json.name("failures").array();
+        for (FailedConnection failure : failures) {
+            json.object().name("port").text(failure.port().label());
+            json.name("address").text(failure.address());
+            json.name("cause").text(failure.cause().label());
+            json.name("seconds").number(failure.lasted().toSeconds());
+            json.name("what").text(failure.text());
+            json.name("remedy").text(failure.cause().remedy()).end();
+        }
+        json.endArray();
     }
 }
