@@ -382,7 +382,7 @@ maintenance:
   GET /v1/members/<id>/scrub:
     {id: getMemberScrub, does: Show the progress or result of a member's scrub, ask: /v1/members/n1/scrub, 200: Scrub}
   GET /v1/backup:
-    {id: downloadBackup, does: Download a backup, query: [read], 200: {"*/*": bytes}}
+    {id: downloadBackup, does: Download a backup, query: [read], answer headers: [Parley-Chat], 200: {"*/*": bytes}}
   GET /v1/backup/log:
     {id: readBackupLog, does: Read the newest log entries for a continuous backup, query: [after, timeout], 200: {"*/*": bytes}}
   POST /v1/restore:

@@ -121,6 +121,7 @@ answer headers:
   ETag: [text, "The revision that last changed the object, or the digest of many configuration entries, in quotation marks"]
   (Idempotent-Replay): [boolean, The request was a retry and this is the original response]
   (Location): [text, The path of the created object]
+  (Parley-Chat): [text, "How much of the chat the backup contains: complete, partial, damaged or none"]
   (Parley-Consistency): [text, linearizable or stale]
   Parley-Count: [integer, The number of entries]
   Parley-Create-Revision: [integer, The revision that created the object]

@@ -12,19 +12,24 @@ import dev.parley.http.node.directory.UnfoundedLog;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.store.backup.ArchiveFile;
+import dev.parley.store.backup.ArchiveWriter;
 import dev.parley.store.backup.OfflineTables;
 import dev.parley.store.backup.RevisionFloor;
 import dev.parley.store.backup.continuous.BackupDirectory;
 import dev.parley.store.backup.continuous.LogReplay;
 import dev.parley.store.backup.continuous.RecoveryPoint;
+import dev.parley.store.chat.ChatCheckpoint;
+import dev.parley.store.chat.OwnedHistory;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.merkle.SetDigest;
 import dev.parley.store.merkle.Sha256;
 import dev.parley.store.proof.RevisionTree;
 import dev.parley.store.storage.StateView;
+import dev.parley.store.table.Checkpoint;
 import dev.parley.store.table.TableMigration;
 import dev.parley.store.table.TableStore;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,6 +89,31 @@ final class InterruptedToolsTest {
                 .summary()
                 .jump()
                 .from());
+    }
+
+    @Test
+    void restoreOfAFileWithChat() throws IOException {
+        Path backup = directory.resolve("backup");
+        try (var chat = new OwnedHistory(directory.resolve("chat"));
+                TableStore store = OfflineTables.open(directory.resolve("tables"));
+                Checkpoint state = store.checkpoint();
+                OutputStream out = Files.newOutputStream(backup)) {
+            chat.post("lobby", "hello");
+            try (ChatCheckpoint rooms = chat.checkpoint(true)) {
+                ArchiveWriter.write(state, rooms, "parley", 1, out);
+            }
+        }
+
+        interruptEverywhere("run parley restore again", data -> new OfflineMaintenance(environment)
+                .restore(ArchiveFile.plain(backup), target(data))
+                .summary()
+                .jump()
+                .from());
+        for (Path crash : crashes.values()) {
+            try (var chat = new OwnedHistory(crash.resolve("gossip/chat"))) {
+                assertEquals(List.of("hello"), chat.texts("lobby"), crash::toString);
+            }
+        }
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.parley.store.backup;
 
+import dev.parley.store.chat.ChatExtent;
 import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.table.Checkpoint;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
 
 /** An archive in a file. */
 public final class Archive {
@@ -22,7 +24,8 @@ public final class Archive {
      * @param tables whose state it is, and of when
      * @param bytes of the archive
      */
-    public record Contents(String cluster, long takenAtMillis, Checkpoint.Description tables, long bytes) {}
+    public record Contents(
+            String cluster, long takenAtMillis, Checkpoint.Description tables, ChatExtent chat, long bytes) {}
 
     /** Whether every byte is the one that was written, and the last one is there. */
     public sealed interface Verdict {
@@ -49,12 +52,19 @@ public final class Archive {
      * Writes the files into a directory, durably. What was written is of use only when the verdict is sound.
      *
      * @param directory exists and is empty
+     * @param chat likewise, for the chat's tables; without it, they are only verified
      * @throws StoreFailure when the disk fails
      */
-    static Verdict extract(ArchiveFile archive, Path directory) {
+    static Verdict extract(ArchiveFile archive, Path directory, Optional<Path> chat) {
         Verdict verdict = read(archive, (name, content) -> {
-            try (FileChannel file = FileChannel.open(
-                    directory.resolve(name), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+            Optional<Path> target = name.startsWith(ArchiveFormat.CHAT)
+                    ? chat.map(tables -> tables.resolve(name.substring(ArchiveFormat.CHAT.length())))
+                    : Optional.of(directory.resolve(name));
+            if (target.isEmpty()) {
+                return;
+            }
+            try (FileChannel file =
+                    FileChannel.open(target.get(), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
                 byte[] chunk = new byte[ArchiveFormat.CHUNK_BYTES];
                 for (int read = content.read(chunk); read >= 0; read = content.read(chunk)) {
                     ByteBuffer part = ByteBuffer.wrap(chunk, 0, read);
@@ -66,6 +76,7 @@ public final class Archive {
             }
         });
         sync(directory);
+        chat.ifPresent(Archive::sync);
         return verdict;
     }
 

@@ -14,11 +14,21 @@ import java.util.regex.Pattern;
  *   file 12.table 131140 sha256 cd…           each file that the manifest names, in its order
  *   end sha256 ef…                            of every byte before this line
  * </pre>
+ *
+ * <p>From format level 21 on, the chat follows as {@link dev.parley.store.table.Attachments}: the text of its
+ * {@link dev.parley.store.chat.ChatExtent}, the manifest of its tables, and each file that this manifest names.
  */
 final class ArchiveFormat {
     static final String NAME = "parley-backup ";
     static final String FIRST_LINE = NAME + "1";
     static final String MANIFEST = "MANIFEST";
+
+    /** Precedes the names of the chat's files in findings, and when the files are extracted. */
+    static final String CHAT = "chat/";
+
+    static final String CHAT_EXTENT = CHAT + "EXTENT";
+    static final String CHAT_MANIFEST = CHAT + MANIFEST;
+
     static final Pattern CLUSTER = Pattern.compile("cluster ([A-Za-z0-9][A-Za-z0-9._-]{0,127})");
     static final Pattern TAKEN = Pattern.compile("taken (\\d{1,15})");
     static final Pattern FILE =

@@ -2,8 +2,10 @@ package dev.parley.store.backup;
 
 import dev.parley.store.backup.Archive.Contents;
 import dev.parley.store.backup.Archive.Verdict;
+import dev.parley.store.chat.ChatExtent;
 import dev.parley.store.merkle.Sha256;
 import dev.parley.store.storage.StoreFailure;
+import dev.parley.store.table.Attachments;
 import dev.parley.store.table.Checkpoint;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -12,8 +14,10 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads an archive once, from its first byte to its last, and believes nothing. One thread. */
 final class ArchiveReader {
@@ -23,10 +27,15 @@ final class ArchiveReader {
         void file(String name, InputStream content) throws IOException;
     }
 
+    private static final List<String> CHAT_HEADERS = List.of(ArchiveFormat.CHAT_EXTENT, ArchiveFormat.CHAT_MANIFEST);
+
     private final InputStream in;
     private final Sink sink;
     private final MessageDigest all = Sha256.begin();
     private final List<Checkpoint.File> files = new ArrayList<>();
+    private final List<Checkpoint.File> attached = new ArrayList<>();
+    private List<Checkpoint.File> chatFiles = List.of();
+    private ChatExtent chat = ChatExtent.NONE;
     private byte[] manifest = {};
     private String where = "the first line";
     private long bytes;
@@ -65,10 +74,10 @@ final class ArchiveReader {
         String end = line();
         while (!end.startsWith("end ")) {
             file(match(ArchiveFormat.FILE, end));
-            where = "the header after " + files.getLast().name();
+            where = "the header after " + where;
             end = lineOrEnd();
         }
-        return new Contents(cluster, takenAtMillis, described(), bytes);
+        return new Contents(cluster, takenAtMillis, described(), chat, bytes);
     }
 
     // -- lines ------------------------------------------------------------------------------------------------------
@@ -137,32 +146,77 @@ final class ArchiveReader {
         if (files.stream().anyMatch(earlier -> earlier.name().equals(file.name()))) {
             throw new Damage(file.name() + " appears twice");
         }
-        if (isManifest && file.sizeBytes() > ArchiveFormat.MANIFEST_BYTES_MAX) {
-            throw new Damage(ArchiveFormat.MANIFEST + " is too large");
-        }
-        where = file.name();
         files.add(file);
-        Body body = new Body(file.sizeBytes());
-        if (isManifest) {
-            manifest = body.readAllBytes();
-            sink.file(file.name(), new ByteArrayInputStream(manifest));
-        } else {
-            sink.file(file.name(), body);
+        where = file.name().equals(Attachments.name(attached.size())) ? attach(file) : file.name();
+        switch (where) {
+            case ArchiveFormat.MANIFEST -> {
+                manifest = whole(file);
+                sink.file(where, new ByteArrayInputStream(decode(manifest, Attachments::removeFrom)));
+            }
+            case ArchiveFormat.CHAT_EXTENT -> chat = extent(new String(whole(file), StandardCharsets.US_ASCII));
+            case ArchiveFormat.CHAT_MANIFEST -> {
+                byte[] content = whole(file);
+                chatFiles = decode(content, Checkpoint::describe).files();
+                sink.file(where, new ByteArrayInputStream(content));
+            }
+            default -> {
+                Body body = new Body(file.sizeBytes());
+                sink.file(where, body);
+                body.end(file.sha256());
+            }
         }
+    }
+
+    /** Returns the attachment's own name, which follows from its place. */
+    private String attach(Checkpoint.File file) {
+        int index = attached.size();
+        attached.add(file);
+        if (index < CHAT_HEADERS.size()) {
+            return CHAT_HEADERS.get(index);
+        }
+        return chatFiles.stream()
+                .skip(index - CHAT_HEADERS.size())
+                .findFirst()
+                .filter(listed -> listed.sha256().equals(file.sha256()))
+                .map(listed -> ArchiveFormat.CHAT + listed.name())
+                .orElseThrow(() -> new Damage("the file is not listed in " + ArchiveFormat.CHAT_MANIFEST));
+    }
+
+    private byte[] whole(Checkpoint.File file) throws IOException {
+        if (file.sizeBytes() > ArchiveFormat.MANIFEST_BYTES_MAX) {
+            throw new Damage("the file is too large");
+        }
+        Body body = new Body(file.sizeBytes());
+        byte[] content = body.readAllBytes();
         body.end(file.sha256());
+        return content;
+    }
+
+    private static ChatExtent extent(String text) {
+        return Stream.of(ChatExtent.values())
+                .filter(extent -> extent.text().equals(text))
+                .findFirst()
+                .orElseThrow(() -> new Damage("the file has a format that this version of Parley cannot read"));
+    }
+
+    private static <T> T decode(byte[] manifest, Function<byte[], T> decoder) {
+        try {
+            return decoder.apply(manifest);
+        } catch (StoreFailure damaged) {
+            throw new Damage(String.valueOf(damaged.getMessage()));
+        }
     }
 
     private Checkpoint.Description described() {
         where = ArchiveFormat.MANIFEST;
-        try {
-            Checkpoint.Description description = Checkpoint.describe(manifest);
-            if (!description.files().equals(files.subList(1, files.size()))) {
-                throw new Damage("the manifest does not match the files in the archive");
-            }
-            return description;
-        } catch (StoreFailure damaged) {
-            throw new Damage(String.valueOf(damaged.getMessage()));
+        if (!decode(manifest, Checkpoint::describe).files().equals(files.subList(1, files.size()))) {
+            throw new Damage("the manifest does not match the files in the archive");
         }
+        where = ArchiveFormat.CHAT_MANIFEST;
+        if (chat.hasTables() && attached.size() != CHAT_HEADERS.size() + chatFiles.size()) {
+            throw new Damage("the manifest does not match the files in the archive");
+        }
+        return Checkpoint.describe(Attachments.removeFrom(manifest));
     }
 
     /** The bytes of one file. */

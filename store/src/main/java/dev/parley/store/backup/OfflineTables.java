@@ -9,6 +9,7 @@ import dev.parley.store.table.TableStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
@@ -44,22 +45,27 @@ public final class OfflineTables {
      * @throws StoreFailure if the archive is damaged or the disk fails
      */
     public static void extract(ArchiveFile archive, Path tables) {
-        if (Archive.extract(archive, tables) instanceof Archive.Verdict.Damaged damaged) {
-            throw new StoreFailure(archive + " failed verification: " + damaged);
-        }
+        extract(archive, tables, Optional.empty());
     }
 
-    /** Deletes a directory of tables, if it exists. */
+    static Archive.Contents extract(ArchiveFile archive, Path tables, Optional<Path> chatTables) {
+        return switch (Archive.extract(archive, tables, chatTables)) {
+            case Archive.Verdict.Sound sound -> sound.contents();
+            case Archive.Verdict.Damaged damaged ->
+                throw new StoreFailure(archive + " failed verification: " + damaged);
+        };
+    }
+
+    /** Deletes a directory with everything in it, if it exists. */
     public static void delete(Path tables) throws IOException {
         if (!Files.isDirectory(tables)) {
             return;
         }
-        try (Stream<Path> files = Files.list(tables)) {
-            for (Path file : files.toList()) {
+        try (Stream<Path> files = Files.walk(tables)) {
+            for (Path file : files.toList().reversed()) {
                 Files.delete(file);
             }
         }
-        Files.delete(tables);
     }
 
     /** @throws StoreFailure if the entry cannot be applied */

@@ -1,10 +1,14 @@
 package dev.parley.store.backup;
 
+import dev.parley.store.chat.ChatEntry;
+import dev.parley.store.chat.ChatHistory;
+import dev.parley.store.chat.RoomState;
 import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.MapView;
 import dev.parley.store.state.RestoreCleanup;
 import dev.parley.store.storage.DurableDirectories;
 import dev.parley.store.storage.StoreFailure;
+import dev.parley.store.table.TableConfig;
 import dev.parley.store.table.TableMigration;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.ClusterState;
@@ -15,6 +19,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 
@@ -35,40 +41,75 @@ public record Restore(UUID store, UUID log, RevisionFloor floor, boolean isCopy)
      * @param hooks the ids of the hooks
      * @param processes the names of the processes that were not stopped
      */
-    public record Summary(RevisionFloor.Jump jump, boolean hasTokens, List<String> hooks, List<String> processes) {}
+    public record Summary(
+            RevisionFloor.Jump jump,
+            boolean hasTokens,
+            List<String> hooks,
+            List<String> processes,
+            long chatMessages) {}
 
     /**
      * The directory {@code tables} appears last, complete and durable.
      *
      * @param tables must not exist, but its parent must
+     * @param chat must not exist; it is created if the archive has chat
      * @param replay may bring the extracted tables forward before they begin the new cluster
      * @throws StoreFailure if the archive is damaged or the disk fails
      */
-    public Summary write(ArchiveFile archive, Path tables, Consumer<Path> replay) {
+    public Summary write(ArchiveFile archive, Path tables, Path chat, Consumer<Path> replay) {
         Path aside = tables.resolveSibling(tables.getFileName() + ".restoring");
+        Path chatAside = tables.resolveSibling(tables.getFileName() + ".restoring-chat");
         try {
             OfflineTables.delete(aside);
+            OfflineTables.delete(chatAside);
             Files.createDirectory(aside);
             try {
-                OfflineTables.extract(archive, aside);
+                Path chatTables = ChatHistory.tablesIn(chatAside);
+                DurableDirectories.create(chatTables);
+                boolean hasChat = OfflineTables.extract(archive, aside, Optional.of(chatTables))
+                        .chat()
+                        .hasTables();
+                long chatMessages = hasChat ? continueChat(chatAside) : 0;
                 replay.accept(aside);
-                Summary summary = OfflineTables.read(aside, this::summary);
+                Summary summary = OfflineTables.read(aside, state -> summary(state, chatMessages));
                 TableMigration.toCluster(aside, store, log, state -> {
                     RestoreCleanup.begin(state, summary.jump().to(), isCopy);
                     return summary.jump().to();
                 });
-                Files.move(aside, tables, StandardCopyOption.ATOMIC_MOVE);
-                DurableDirectories.forceNameOf(tables);
+                if (hasChat) {
+                    move(chatAside, chat);
+                }
+                move(aside, tables);
                 return summary;
             } finally {
                 OfflineTables.delete(aside);
+                OfflineTables.delete(chatAside);
             }
         } catch (IOException failure) {
             throw new StoreFailure("cannot write " + tables, failure);
         }
     }
 
-    private Summary summary(MapView state) {
+    /**
+     * Clients may resume after a message that the backup lacks, so new messages need higher stamps than the lost ones. The chat's clock
+     * falls behind the calendar, which therefore supplies the bound, as it does for revisions.
+     *
+     * @return the number of messages
+     */
+    private long continueChat(Path directory) {
+        try (ChatHistory history = ChatHistory.open(directory, TableConfig.DEFAULT, () -> store)) {
+            history.write(List.of(new ChatEntry.Clock(floor.nowMillis())));
+            return history.rooms().values().stream().mapToLong(RoomState::count).sum();
+        }
+    }
+
+    private static void move(Path from, Path to) throws IOException {
+        DurableDirectories.create(Objects.requireNonNull(to.toAbsolutePath().getParent()));
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        DurableDirectories.forceNameOf(to);
+    }
+
+    private Summary summary(MapView state, long chatMessages) {
         long revision = ClusterState.revision(state);
         return new Summary(
                 floor.jumpFrom(state),
@@ -77,6 +118,7 @@ public record Restore(UUID store, UUID log, RevisionFloor floor, boolean isCopy)
                 Processes.list(state, "", CountedLimit.PROCESSES.ceiling()).stream()
                         .filter(Processes.Process::run)
                         .map(Processes.Process::name)
-                        .toList());
+                        .toList(),
+                chatMessages);
     }
 }

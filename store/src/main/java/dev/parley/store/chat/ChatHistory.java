@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,8 +33,9 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.function.Consumer;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,6 +49,7 @@ import org.slf4j.LoggerFactory;
  *   journal-17   what happened since entry 17, see {@link ChatJournal}
  *   tables       a table directory; its manifest names the last entry of the journal that it holds
  *   DAMAGED      something there did not verify; the next start sets the tables aside and keeps their intact pages
+ *   PURGED       see {@link ChatPurge}
  * </pre>
  */
 public final class ChatHistory implements AutoCloseable {
@@ -56,6 +59,11 @@ public final class ChatHistory implements AutoCloseable {
     private static final Bytes CLOCK = Bytes.utf8("clock");
     private static final String DAMAGED = "DAMAGED";
 
+    /** Marks tables that were set aside until their messages are in the journal, so that an interrupted salvage is repeated. */
+    private static final String UNSALVAGED = "UNSALVAGED";
+
+    private static final Duration CHECKPOINT_POLL = Duration.ofMillis(10);
+
     /** So many messages given up are worth looking for room on the disk. */
     private static final int REMOVED_WORTH_A_MERGE = 1_000;
 
@@ -63,6 +71,7 @@ public final class ChatHistory implements AutoCloseable {
     private final ExecutorService background;
     private final TableStore tables;
     private final ChatJournal journal;
+    private final ChatPurge purge;
     private final Map<String, RoomState> rooms = new TreeMap<>();
 
     /** What the journal added to rooms at the start, until it stands in their cells, too: a flush makes both durable at once. */
@@ -72,13 +81,15 @@ public final class ChatHistory implements AutoCloseable {
     private long clock;
     private long clockWritten;
     private int removed;
+    private long liveMessages;
+    private boolean hasNewErasure;
+    private volatile boolean isDamaged;
 
     private ChatHistory(Path directory, TableConfig config, Supplier<UUID> freshId) {
         this.directory = directory;
         this.background = Executors.newFixedThreadPool(
                 3, Thread.ofPlatform().daemon().name("chat-tables-", 1).factory());
-        List<Path> setAside = new ArrayList<>();
-        this.tables = tables(config, freshId, setAside::add);
+        this.tables = tables(config, freshId);
         this.revision = tables.position().revision();
         this.clock = tables.map()
                 .cell(CLOCK)
@@ -90,6 +101,7 @@ public final class ChatHistory implements AutoCloseable {
             rooms.put(room, RoomState.decode(content, messages(room)));
             return true;
         });
+        this.liveMessages = rooms.values().stream().mapToLong(RoomState::count).sum();
         this.journal = ChatJournal.open(directory, tables.position().applied().value(), this::restore);
         if (journal.damages() > 0) {
             LOG.warn(
@@ -97,8 +109,16 @@ public final class ChatHistory implements AutoCloseable {
                             + " from the other nodes\"",
                     journal.damages());
         }
+        List<Path> setAside = TableStore.setAsideFrom(tablesIn(directory)).stream()
+                .filter(aside -> Files.exists(aside.resolve(UNSALVAGED)))
+                .toList();
+        this.purge = new ChatPurge(directory, tables, journal, new TableRemovals(), !setAside.isEmpty());
         setAside.forEach(this::salvage);
         publish();
+    }
+
+    public static Path tablesIn(Path directory) {
+        return directory.resolve("tables");
     }
 
     private static String roomOf(Bytes cell) {
@@ -113,7 +133,7 @@ public final class ChatHistory implements AutoCloseable {
                 write(List.of(new ChatEntry.Clock(new BinaryReader(content).i64())));
             } else if (name.utf8().startsWith(ERASURES)) {
                 write(List.of(new ChatEntry.Erased(Erasure.read(new BinaryReader(content)))));
-            } else {
+            } else if (name.startsWith(ROOMS)) {
                 String room = roomOf(name);
                 RoomState.Held held = RoomState.decode(content, messages(room)).held();
                 changedRoom(room).adopt(held.floor(), held.forgotten());
@@ -123,8 +143,14 @@ public final class ChatHistory implements AutoCloseable {
             write(group.stream().<ChatEntry>map(ChatEntry.Posted::new).toList());
             group.forEach(message -> changedRoom(message.room()).add(message));
             // No time passes here, so only a full memtable causes a flush.
-            maintain(Map.of(), 0);
+            maintainTables(0);
         });
+        try {
+            Files.delete(damagedTables.resolve(UNSALVAGED));
+            DurableDirectories.force(damagedTables);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
         LOG.atWarn()
                 .addKeyValue("skipped", skipped)
                 .log("kept the intact pages of the chat tables; the rest will be fetched from the other nodes");
@@ -143,7 +169,7 @@ public final class ChatHistory implements AutoCloseable {
      */
     public static List<String> verify(Path directory) {
         List<String> findings = new ArrayList<>();
-        Path tables = directory.resolve("tables");
+        Path tables = tablesIn(directory);
         if (Files.isDirectory(tables)) {
             TableVerification.of(tables)
                     .damage()
@@ -169,16 +195,16 @@ public final class ChatHistory implements AutoCloseable {
         return new ChatHistory(directory, config, freshId);
     }
 
-    private TableStore tables(TableConfig config, Supplier<UUID> freshId, Consumer<Path> onSetAside) {
-        Path place = directory.resolve("tables");
+    private TableStore tables(TableConfig config, Supplier<UUID> freshId) {
+        Path place = tablesIn(directory);
         try {
             if (Files.deleteIfExists(directory.resolve(DAMAGED)) && Files.exists(place)) {
-                onSetAside.accept(setAside(place, "damage was found while reading the chat tables"));
+                setAside(place, "damage was found while reading the chat tables");
             }
             try {
                 return opened(place, config, freshId);
             } catch (DamagedTables damage) {
-                onSetAside.accept(setAside(place, String.valueOf(damage.getMessage())));
+                setAside(place, String.valueOf(damage.getMessage()));
                 return opened(place, config, freshId);
             }
         } catch (IOException failure) {
@@ -186,10 +212,10 @@ public final class ChatHistory implements AutoCloseable {
         }
     }
 
-    private static Path setAside(Path place, String why) {
+    private static void setAside(Path place, String why) throws IOException {
+        DurableDirectories.forceNameOf(Files.write(place.resolve(UNSALVAGED), new byte[0]));
         Path aside = TableStore.setAside(place);
         LOG.atError().addKeyValue("detail", why).addKeyValue("set_aside", aside).log("the chat tables are damaged");
-        return aside;
     }
 
     private TableStore opened(Path place, TableConfig config, Supplier<UUID> freshId) {
@@ -200,6 +226,7 @@ public final class ChatHistory implements AutoCloseable {
 
     /** Perhaps often: whoever reads there says so. */
     private void damaged(String what) {
+        isDamaged = true;
         if (Files.exists(directory.resolve(DAMAGED))) {
             return;
         }
@@ -246,7 +273,10 @@ public final class ChatHistory implements AutoCloseable {
             case ChatEntry.Posted(ChatMessage message) ->
                 clock = Math.max(clock, message.id().stamp());
             case ChatEntry.Clock(long stamp) -> clock = Math.max(clock, stamp);
-            case ChatEntry.Erased(Erasure erasure) -> tables.map().putCell(cellOf(erasure), erasure.encode());
+            case ChatEntry.Erased(Erasure erasure) -> {
+                tables.map().putCell(cellOf(erasure), erasure.encode());
+                hasNewErasure = true;
+            }
         }
     }
 
@@ -291,6 +321,18 @@ public final class ChatHistory implements AutoCloseable {
      */
     public void maintain(Map<String, RoomState> changed, long nowNanos) {
         unwritten.putAll(changed);
+        if (hasNewErasure) {
+            hasNewErasure = false;
+            purge.roomDeleted(nowNanos);
+        }
+        // A merge of damaged tables would fail, and stop this node's chat.
+        if (!isDamaged) {
+            purge.maintain(nowNanos);
+        }
+        maintainTables(nowNanos);
+    }
+
+    private void maintainTables(long nowNanos) {
         unwritten.forEach((room, state) -> tables.map().putCell(Bytes.utf8("room/" + room), state.encode()));
         unwritten.clear();
         if (clock != clockWritten) {
@@ -298,8 +340,7 @@ public final class ChatHistory implements AutoCloseable {
             clockWritten = clock;
         }
         if (removed >= REMOVED_WORTH_A_MERGE) {
-            removed = 0;
-            ClusterState.giveUpHistoryBelow(tables.map(), ++revision);
+            compactTables();
         }
         publish();
         try {
@@ -309,6 +350,29 @@ public final class ChatHistory implements AutoCloseable {
             throw damage;
         }
         journal.trim(durable());
+    }
+
+    private long compactTables() {
+        removed = 0;
+        ClusterState.giveUpHistoryBelow(tables.map(), ++revision);
+        return revision;
+    }
+
+    private final class TableRemovals implements ChatPurge.Removals {
+        /** Adding a message raises both numbers by one. Unlike a stored counter, this also covers what earlier releases removed. */
+        @Override
+        public long mark() {
+            return revision - liveMessages;
+        }
+
+        @Override
+        public long compact() {
+            return compactTables();
+        }
+    }
+
+    boolean isPurging() {
+        return purge.isRewriting();
     }
 
     /** Number of the newest entry of the journal. */
@@ -326,6 +390,35 @@ public final class ChatHistory implements AutoCloseable {
     /** What is published now, for one thread, whichever; it holds files until it is closed. */
     public View view() {
         return new View(tables.view());
+    }
+
+    /**
+     * Waits until the owner has flushed everything that is published now. Trouble with the chat must not prevent a backup of the keys, so
+     * the result says what it lacks instead of failing. Any thread but the owner.
+     *
+     * @param isComplete whether this node has finished copying the chat from the others
+     */
+    public ChatCheckpoint checkpoint(boolean isComplete, Duration timeout, LongSupplier nanos) {
+        if (isDamaged) {
+            return new ChatCheckpoint(ChatExtent.DAMAGED, Optional.empty());
+        }
+        long deadline = nanos.getAsLong() + timeout.toNanos();
+        Position published = tables.position();
+        tables.requestFlush();
+        while (true) {
+            Checkpoint checkpoint = tables.checkpoint();
+            boolean isFlushed = checkpoint.position().applied().value()
+                            >= published.applied().value()
+                    && checkpoint.position().revision() >= published.revision();
+            if (isFlushed
+                    || nanos.getAsLong() - deadline >= 0
+                    || Thread.currentThread().isInterrupted()) {
+                return new ChatCheckpoint(
+                        isFlushed && isComplete ? ChatExtent.COMPLETE : ChatExtent.PARTIAL, Optional.of(checkpoint));
+            }
+            checkpoint.close();
+            LockSupport.parkNanos(CHECKPOINT_POLL.toNanos());
+        }
     }
 
     /** Runs a {@link Scrub} of the tables, and returns its first finding. Damaged tables are set aside at the next start. Any thread. */
@@ -369,6 +462,7 @@ public final class ChatHistory implements AutoCloseable {
         @Override
         public void put(ChatMessage message) {
             revision++;
+            liveMessages++;
             tables.map()
                     .put(
                             Keyspace.CHAT,
@@ -379,6 +473,7 @@ public final class ChatHistory implements AutoCloseable {
         @Override
         public void remove(ChatMessage message) {
             removed++;
+            liveMessages--;
             tables.map().put(Keyspace.CHAT, MessageKeys.of(message), new Version.Tombstone(++revision));
         }
 

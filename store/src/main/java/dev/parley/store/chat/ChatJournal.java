@@ -90,7 +90,10 @@ public final class ChatJournal implements AutoCloseable {
                     }
                 });
             }
-            return new ChatJournal(directory, files, damages, last[0] + 1);
+            // After a loss of the tables, only a file's name may tell how far the numbers went. The open file must
+            // sort last, or it would be trimmed.
+            long next = Math.max(last[0] + 1, files.isEmpty() ? 0 : files.lastKey());
+            return new ChatJournal(directory, files, damages, next);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
@@ -145,13 +148,20 @@ public final class ChatJournal implements AutoCloseable {
     public void append(List<ChatEntry> group) {
         try {
             if (channel.position() >= FILE_BYTES) {
-                channel.close();
-                channel = begin();
+                rotate();
             }
             write(group);
             calls.sync(() -> channel.force(false));
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
+        }
+    }
+
+    /** Continues in a new file, so that all entries so far can be trimmed. */
+    void rotate() throws IOException {
+        if (channel.position() > 0) {
+            channel.close();
+            channel = begin();
         }
     }
 

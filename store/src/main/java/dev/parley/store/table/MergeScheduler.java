@@ -6,6 +6,7 @@ import dev.parley.store.table.file.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -32,6 +33,10 @@ final class MergeScheduler {
     private List<Table> heldForMerge = List.of();
     private boolean mergeMayBeDue = true;
     private long durableCompaction;
+    private Optional<Rewrite> rewriteWanted = Optional.empty();
+    private Optional<Rewrite> rewriting = Optional.empty();
+
+    private record Rewrite(long compactionRevision, CompletableFuture<Boolean> result) {}
 
     /**
      * @param tables of the directory, newest first
@@ -84,6 +89,8 @@ final class MergeScheduler {
             merging = Optional.empty();
             merged.ifPresent(this::replaceMerged);
             releaseHeld();
+            rewriting.ifPresent(rewrite -> rewrite.result().complete(merged.isPresent()));
+            rewriting = Optional.empty();
         }
     }
 
@@ -107,6 +114,12 @@ final class MergeScheduler {
     void startIfDue(long nowNanos) {
         throttle.observe(
                 nowNanos, state.position().revision(), state.layers().tables().size());
+        if (merging.isEmpty() && isRewriteDue()) {
+            rewriting = rewriteWanted;
+            rewriteWanted = Optional.empty();
+            List<Table> tables = state.layers().tables();
+            start(tables, new MergePlan(0, tables.size()));
+        }
         if (merging.isEmpty()) {
             reclaimer.startIfDue(state.layers().tables(), durableCompaction, nowNanos);
             if (mergeMayBeDue) {
@@ -114,6 +127,20 @@ final class MergeScheduler {
                 startPlanned();
             }
         }
+    }
+
+    /** See {@link TableStore#rewrite}. */
+    CompletableFuture<Boolean> rewrite(long compactionRevision) {
+        var rewrite = new Rewrite(compactionRevision, new CompletableFuture<>());
+        rewriteWanted = Optional.of(rewrite);
+        return rewrite.result();
+    }
+
+    private boolean isRewriteDue() {
+        List<Table> tables = state.layers().tables();
+        return rewriteWanted.isPresent()
+                && rewriteWanted.get().compactionRevision() <= durableCompaction
+                && reclaimer.others(tables).size() == tables.size();
     }
 
     private void startPlanned() {

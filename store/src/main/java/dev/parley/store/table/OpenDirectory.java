@@ -4,6 +4,7 @@ import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.table.file.Disk;
 import dev.parley.store.table.file.Table;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
@@ -55,6 +56,11 @@ final class OpenDirectory {
 
     Position durable() {
         return flushes.durable();
+    }
+
+    CompletableFuture<Boolean> rewrite(long compactionRevision) {
+        flushes.request();
+        return merges.rewrite(compactionRevision);
     }
 
     void requestFlush() {

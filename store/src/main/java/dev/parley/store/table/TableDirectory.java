@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -18,8 +20,8 @@ import java.util.stream.Stream;
  *   tables             in use
  *   tables.incoming    a snapshot that is being fetched; whole once there is a manifest in it
  *   tables.former      what a snapshot has replaced; on its way out
- *   tables.damaged-1   what did not verify; nothing here ever deletes it
- *   tables.unverified-1  what a snapshot replaced without proof that it continues the same history; never deleted either
+ *   tables.damaged-1   what did not verify; kept unless the store's owner deletes it
+ *   tables.unverified-1  what a snapshot replaced without proof that it continues the same history; never deleted
  * </pre>
  */
 final class TableDirectory {
@@ -73,6 +75,16 @@ final class TableDirectory {
         Path aside = aside("damaged-");
         move(path, aside);
         return aside;
+    }
+
+    List<Path> damaged() {
+        String prefix = beside("damaged-").toString();
+        try (Stream<Path> siblings = Files.list(Objects.requireNonNull(path.getParent()))) {
+            return siblings.filter(sibling -> sibling.toString().startsWith(prefix))
+                    .toList();
+        } catch (IOException e) {
+            throw new StoreFailure("cannot list the directories beside " + path, e);
+        }
     }
 
     private Path aside(String prefix) {

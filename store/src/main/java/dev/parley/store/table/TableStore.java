@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
@@ -103,12 +104,21 @@ public final class TableStore implements StateStore {
     }
 
     /**
-     * Renames a directory whose tables do not verify, so that {@link #open} makes a new one. Nothing deletes it.
+     * Renames a directory whose tables do not verify, so that {@link #open} makes a new one. The store never deletes it.
      *
      * @return its new name
      */
     public static Path setAside(Path directory) {
         return new TableDirectory(directory).setAside();
+    }
+
+    /** The directories that {@link #setAside} has made of this one. */
+    public static List<Path> setAsideFrom(Path directory) {
+        return new TableDirectory(directory).damaged();
+    }
+
+    public static void deleteSetAside(Path directory) {
+        setAsideFrom(directory).forEach(TableDirectory::deleteAll);
     }
 
     private TableStore(
@@ -199,6 +209,17 @@ public final class TableStore implements StateStore {
     @Override
     public void requestFlush() {
         inUse.requestFlush();
+    }
+
+    /**
+     * Merges all tables into one, so that no file keeps the history below a compaction, however little that is. Only for the owner, one
+     * rewrite at a time.
+     *
+     * @param compactionRevision positive; the compaction must be published before the next {@link #maintain}
+     * @return completed by a later {@link #maintain}, with false if the disk has no room for the merge
+     */
+    public CompletableFuture<Boolean> rewrite(long compactionRevision) {
+        return inUse.rewrite(compactionRevision);
     }
 
     @Override

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.store.backup.Archive.Verdict;
+import dev.parley.store.chat.ChatCheckpoint;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.LogEntry;
 import dev.parley.store.command.Submission;
@@ -66,7 +67,7 @@ final class ArchiveTest {
             store.maintain(0);
             try (Checkpoint checkpoint = store.checkpoint()) {
                 var out = new ByteArrayOutputStream();
-                ArchiveWriter.write(checkpoint, "blue", 1_790_000_000_000L, out);
+                ArchiveWriter.write(checkpoint, ChatCheckpoint.NONE, "blue", 1_790_000_000_000L, out);
                 sound = out.toByteArray();
             }
         }
@@ -91,7 +92,11 @@ final class ArchiveTest {
 
     private void restore() {
         new Restore(NEW_STORE, NEW_LOG, new RevisionFloor(0, 0), false)
-                .write(ArchiveFile.plain(archive), directory.resolve("target"), tables -> {});
+                .write(
+                        ArchiveFile.plain(archive),
+                        directory.resolve("target"),
+                        directory.resolve("chat"),
+                        tables -> {});
     }
 
     private List<String> files() throws IOException {
@@ -223,7 +228,8 @@ final class ArchiveTest {
             Files.write(table, content);
 
             var out = new ByteArrayOutputStream();
-            var failure = assertThrows(StoreFailure.class, () -> ArchiveWriter.write(checkpoint, "blue", 0, out));
+            var failure = assertThrows(
+                    StoreFailure.class, () -> ArchiveWriter.write(checkpoint, ChatCheckpoint.NONE, "blue", 0, out));
             assertTrue(failure.getMessage().startsWith("1.table is damaged"), failure.getMessage());
             Files.write(archive, out.toByteArray());
             assertInstanceOf(Verdict.Damaged.class, Archive.verify(ArchiveFile.plain(archive)));

@@ -7,6 +7,7 @@ import com.sun.management.ThreadMXBean;
 import dev.parley.store.backup.Archive;
 import dev.parley.store.backup.ArchiveFile;
 import dev.parley.store.backup.ArchiveWriter;
+import dev.parley.store.chat.ChatCheckpoint;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.LogEntry;
@@ -209,7 +210,7 @@ final class BadBytesTest {
         var out = new ByteArrayOutputStream();
         try (TableStore store = open(written());
                 Checkpoint checkpoint = store.checkpoint()) {
-            ArchiveWriter.write(checkpoint, "blue", 5, out);
+            ArchiveWriter.write(checkpoint, ChatCheckpoint.NONE, "blue", 5, out);
         }
         String whole = out.toString(StandardCharsets.ISO_8859_1);
         int lines = whole.indexOf('\n', whole.indexOf("file 1.table")) + 1;

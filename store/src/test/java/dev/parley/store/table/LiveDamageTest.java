@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.store.backup.ArchiveWriter;
+import dev.parley.store.chat.ChatCheckpoint;
 import dev.parley.store.storage.DamagedTables;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.storage.StoreFailure;
@@ -81,7 +82,8 @@ final class LiveDamageTest {
                 try (Checkpoint checkpoint = store.checkpoint()) {
                     assertThrows(
                             StoreFailure.class,
-                            () -> ArchiveWriter.write(checkpoint, "blue", 0, OutputStream.nullOutputStream()),
+                            () -> ArchiveWriter.write(
+                                    checkpoint, ChatCheckpoint.NONE, "blue", 0, OutputStream.nullOutputStream()),
                             what);
                     assertEquals(
                             file, Scrub.of(checkpoint, bytes -> {}).getFirst().file(), what);

@@ -4,6 +4,7 @@ import dev.parley.coordination.gossip.Deletions;
 import dev.parley.coordination.gossip.Mesh;
 import dev.parley.coordination.gossip.chat.ChatReplication.Pending;
 import dev.parley.store.chat.Author;
+import dev.parley.store.chat.ChatCheckpoint;
 import dev.parley.store.chat.ChatHistory;
 import dev.parley.store.chat.ChatId;
 import dev.parley.store.chat.ChatMessage;
@@ -327,6 +328,11 @@ public final class Chat implements AutoCloseable {
     /** @param origin as in {@link #post} */
     public Follower follow(String name, Optional<ChatPosition> after, int lastMax, int missedMax, Origin origin) {
         return rooms.roomToFollow(name).follow(after, lastMax, missedMax, origin, catchUpMemory);
+    }
+
+    /** See {@link ChatHistory#checkpoint}. */
+    public ChatCheckpoint checkpoint(Duration timeout) {
+        return history.checkpoint(true, timeout, nanos);
     }
 
     /** See {@link ChatHistory#scrub}. */

@@ -14,6 +14,7 @@ import dev.parley.store.backup.RevisionFloor;
 import dev.parley.store.backup.continuous.RecoveryPoint.ByRevision;
 import dev.parley.store.backup.continuous.RecoveryPoint.ByTime;
 import dev.parley.store.backup.continuous.RecoveryPoint.Latest;
+import dev.parley.store.chat.ChatCheckpoint;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.LogEntry;
@@ -327,7 +328,7 @@ final class BackupDirectoryTest {
         }
         var out = new ByteArrayOutputStream();
         try (Checkpoint checkpoint = cluster.checkpoint()) {
-            ArchiveWriter.write(checkpoint, "parley", 1_000 * batches, out);
+            ArchiveWriter.write(checkpoint, ChatCheckpoint.NONE, "parley", 1_000 * batches, out);
         }
         byte[] archive = out.toByteArray();
         Files.write(
@@ -342,7 +343,7 @@ final class BackupDirectoryTest {
         LogReplay replay = BackupDirectory.open(backup, key).replayTo(point);
         Path tables = directory.resolve("restored-" + restores++);
         new Restore(new UUID(2, 2), new UUID(3, 3), new RevisionFloor(0, 0), false)
-                .write(replay.base(), tables, files -> replay.applyTo(files, () -> 0));
+                .write(replay.base(), tables, tables.resolveSibling("chat"), files -> replay.applyTo(files, () -> 0));
         try (TableStore restored = open(tables)) {
             long revision = restored.position().revision();
             long keys = restored.map().count(Keyspace.KV, KeyRange.ALL, revision);

@@ -16,6 +16,7 @@ import dev.parley.store.backup.ArchiveFile;
 import dev.parley.store.backup.ArchiveKey;
 import dev.parley.store.backup.continuous.BackupRefusal;
 import dev.parley.store.backup.continuous.BackupWriter;
+import dev.parley.store.chat.ChatExtent;
 import dev.parley.store.storage.PrivateFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -130,9 +131,11 @@ public final class BackupCommand extends AskingCommand {
                         partial,
                         BackupDownload.copy(key));
                 progress.reading("verifying", Files.size(partial));
-                keep(new ArchiveFile(partial, key), out);
+                ChatExtent chat =
+                        BackupDownload.complete(new ArchiveFile(partial, key)).chat();
+                keep(partial, out);
                 progress.end();
-                tell(headers.firstValue("Parley-Revision").orElse("0"), out);
+                tell(headers.firstValue("Parley-Revision").orElse("0"), chat, out);
             } finally {
                 Files.deleteIfExists(partial);
             }
@@ -149,21 +152,21 @@ public final class BackupCommand extends AskingCommand {
         }
     }
 
-    private void keep(ArchiveFile archive, Path out) throws IOException {
-        BackupDownload.complete(archive);
-        Path partial = archive.path();
+    private void keep(Path partial, Path out) throws IOException {
         Files.move(partial, out, StandardCopyOption.ATOMIC_MOVE);
         try (FileChannel directory = FileChannel.open(out.toAbsolutePath().getParent())) {
             directory.force(true);
         }
     }
 
-    private void tell(String revision, Path out) throws IOException {
+    private void tell(String revision, ChatExtent chat, Path out) throws IOException {
         long bytes = Files.size(out);
         ObjectNode json = Endpoint.JSON.createObjectNode();
         json.put("file", out.toString())
                 .put("revision", Long.parseLong(revision))
-                .put("bytes", bytes);
+                .put("bytes", bytes)
+                .put("chat", chat.text());
+        ChatWarning.of(chat).ifPresent(warning -> warn(json, warning));
         SecretKeyWarnings.ofCluster(this).forEach(warning -> warn(json, warning));
         print(json, "backed up revision " + revision + ", " + bytes + " bytes, verified: " + out);
     }

@@ -4,6 +4,7 @@ import dev.parley.http.cli.shared.client.NodeUrl;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.Terminal;
+import dev.parley.store.backup.Archive;
 import dev.parley.store.backup.ArchiveFile;
 import dev.parley.store.backup.continuous.BackupCatalog;
 import dev.parley.store.backup.continuous.BackupCatalog.FullPiece;
@@ -54,7 +55,12 @@ public final class BackupFollower {
     private final LongSupplier epochMillis;
     private volatile String logProblem = "";
     private volatile String fullProblem = "";
+    private volatile String chatProblem = "";
     private String clockProblem = "";
+
+    /** How soon a full backup that lacks chat is repeated. It doubles, so that a lasting cause does not fill the disk. */
+    private Duration chatRetry = RETRY_MAX;
+
     private volatile boolean connected;
 
     public BackupFollower(
@@ -111,7 +117,7 @@ public final class BackupFollower {
                 }
                 logProblem = report(logProblem, "cannot read the log: " + failure.getMessage());
             }
-            List<String> problems = Stream.of(logProblem, fullProblem, clockProblem)
+            List<String> problems = Stream.of(logProblem, fullProblem, chatProblem, clockProblem)
                     .filter(problem -> !problem.isEmpty())
                     .toList();
             BackupStatusFile.write(directory, writer.catalog(), sources.current(), problems, epochMillis.getAsLong());
@@ -189,7 +195,9 @@ public final class BackupFollower {
         List<String> lost = writer.lostPieces();
         lost.forEach(terminal.err()::println);
         long age = epochMillis.getAsLong() - catalog.fulls().getLast().takenAtMillis();
-        return !lost.isEmpty() || age >= schedule.fullEvery().toMillis();
+        return !lost.isEmpty()
+                || age >= schedule.fullEvery().toMillis()
+                || (!chatProblem.isEmpty() && age >= chatRetry.toMillis());
     }
 
     private void takeFullBackup() throws IOException {
@@ -198,11 +206,24 @@ public final class BackupFollower {
             PrivateFiles.create(archive.path());
             sources.endpoint()
                     .download(terminal, "/v1/backup?timeout=30s", archive.path(), BackupDownload.copy(archive.key()));
-            FullPiece full = writer.addFull(BackupDownload.complete(archive));
+            Archive.Contents contents = BackupDownload.complete(archive);
+            FullPiece full = writer.addFull(contents);
             terminal.err().println("full backup of revision " + full.revision() + ", verified: " + full.name());
+            checkChat(contents);
         } finally {
             Files.deleteIfExists(archive.path());
         }
+    }
+
+    private void checkChat(Archive.Contents contents) {
+        if (chatProblem.isEmpty()) {
+            chatRetry = RETRY_MAX;
+        } else if (chatRetry.compareTo(schedule.fullEvery()) < 0) {
+            chatRetry = chatRetry.multipliedBy(2);
+        }
+        chatProblem = ChatWarning.of(contents.chat())
+                .map(problem -> report(chatProblem, problem))
+                .orElse("");
     }
 
     private Void prepareStandbys() throws InterruptedException {

@@ -16,10 +16,12 @@ import dev.parley.store.backup.continuous.BackupDirectory;
 import dev.parley.store.backup.continuous.BackupRefusal;
 import dev.parley.store.backup.continuous.LogReplay;
 import dev.parley.store.backup.continuous.RecoveryPoint;
+import dev.parley.store.chat.ChatExtent;
 import dev.parley.store.storage.StoreFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -107,7 +109,7 @@ public final class RestoreCommand extends PrintingCommand {
                 + " to keep them";
     }
 
-    private void report(OfflineMaintenance.Restored restored) {
+    private void report(OfflineMaintenance.Restored restored) throws IOException {
         Restore.Summary summary = restored.summary();
         ObjectNode result = Endpoint.JSON
                 .createObjectNode()
@@ -122,6 +124,7 @@ public final class RestoreCommand extends PrintingCommand {
         }
         SecretKeyWarnings.ofDirectory(data).forEach(warning -> warn(result, warning));
         AboveOption.warning(summary.jump()).ifPresent(warning -> warn(result, warning));
+        reportChat(restored, result);
 
         List<String> lines = new ArrayList<>();
         lines.add("restored revision " + summary.jump().from() + " of cluster "
@@ -140,6 +143,24 @@ public final class RestoreCommand extends PrintingCommand {
                     + names(summary.processes()));
         }
         print(result, String.join(System.lineSeparator(), lines));
+    }
+
+    private void reportChat(OfflineMaintenance.Restored restored, ObjectNode result) throws IOException {
+        ChatExtent chat = restored.contents().chat();
+        result.put("chat", chat.text());
+        ChatWarning.of(chat).ifPresent(warning -> warn(result, warning));
+        if (!chat.hasTables()) {
+            return;
+        }
+        long messages = restored.summary().chatMessages();
+        Instant taken = Instant.ofEpochMilli(restored.contents().takenAtMillis());
+        result.put("chat_messages", messages).put("chat_as_of", taken.toString());
+        if (BackupDirectory.isAt(archive) && !form.isJson()) {
+            terminal.err()
+                    .println("the chat is that of the full backup of " + taken + ", with " + messages
+                            + (messages == 1 ? " message" : " messages")
+                            + "; later messages and deletions of rooms are not restored");
+        }
     }
 
     private static String names(List<String> all) {

@@ -60,6 +60,8 @@ public final class VerifyCommand extends PrintingCommand {
             ObjectNode json =
                     Endpoint.JSON.createObjectNode().put("sound", isSound).put("what", verified.what());
             verified.findings().forEach(json.putArray("findings")::add);
+            verified.chat().ifPresent(chat -> json.put("chat", chat.text()));
+            verified.chat().flatMap(ChatWarning::of).ifPresent(warning -> warn(json, warning));
             print(
                     json,
                     isSound

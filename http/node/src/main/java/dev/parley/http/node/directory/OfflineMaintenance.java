@@ -9,6 +9,7 @@ import dev.parley.store.backup.OfflineTables;
 import dev.parley.store.backup.Restore;
 import dev.parley.store.backup.RevisionFloor;
 import dev.parley.store.backup.continuous.LogReplay;
+import dev.parley.store.chat.ChatExtent;
 import dev.parley.store.chat.ChatHistory;
 import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.table.TableVerification;
@@ -37,6 +38,10 @@ public final class OfflineMaintenance {
 
     private static StartFailure refusal(StoreFailure failure) {
         return new StartFailure(String.valueOf(failure.getMessage()), failure);
+    }
+
+    private static Path chatIn(Path data) {
+        return data.resolve("gossip").resolve("chat");
     }
 
     // -- restore ----------------------------------------------------------------------------------------------------
@@ -80,11 +85,12 @@ public final class OfflineMaintenance {
             requireUnused(data);
             OfflineTool.RESTORE.begin(directory);
             OfflineTables.delete(directory.tables());
+            OfflineTables.delete(chatIn(data));
             directory.identity().adoptCluster(name);
             var backup = new NodeIdentity.RestoredBackup(contents.cluster(), contents.takenAtMillis());
             directory.identity().rememberRestoredBackup(target.isCopy() ? Optional.empty() : Optional.of(backup));
             new UnfoundedLog(restore.log(), false).writeTo(directory.identity());
-            Restore.Summary summary = restore.write(archive, directory.tables(), replay);
+            Restore.Summary summary = restore.write(archive, directory.tables(), chatIn(data), replay);
             OfflineTool.RESTORE.finish(directory);
             return new Restored(name, contents, summary);
         } catch (IOException | UncheckedIOException | StoreFailure failure) {
@@ -135,8 +141,15 @@ public final class OfflineMaintenance {
 
     // -- verify -----------------------------------------------------------------------------------------------------
 
-    /** @param findings one sentence for each thing that is wrong; empty when every byte is the one that was written */
-    public record Verified(String what, List<String> findings) {}
+    /**
+     * @param findings one sentence for each thing that is wrong; empty when every byte is the one that was written
+     * @param chat present for a sound archive
+     */
+    public record Verified(String what, List<String> findings, Optional<ChatExtent> chat) {
+        public Verified(String what, List<String> findings) {
+            this(what, findings, Optional.empty());
+        }
+    }
 
     /**
      * Reads every byte of an archive, or of the directory of a node, or of tables alone.
@@ -160,7 +173,8 @@ public final class OfflineMaintenance {
     private static Verified archive(ArchiveFile archive) {
         requireBackup(archive);
         return switch (Archive.verify(archive)) {
-            case Archive.Verdict.Sound(var contents) -> new Verified(described(contents), List.of());
+            case Archive.Verdict.Sound(var contents) ->
+                new Verified(described(contents), List.of(), Optional.of(contents.chat()));
             case Archive.Verdict.Damaged damaged ->
                 new Verified("archive " + archive, List.of(damaged.where() + " " + damaged.what()));
         };
@@ -182,7 +196,7 @@ public final class OfflineMaintenance {
         report.damage().forEach(damage -> findings.add(damage.file() + " " + damage.what()));
         if (ofNode) {
             findings.addAll(EmbeddedZooKeeper.damage(path.resolve("zookeeper")));
-            findings.addAll(ChatHistory.verify(path.resolve("gossip").resolve("chat")));
+            findings.addAll(ChatHistory.verify(chatIn(path)));
         }
         String what = "tables of revision "
                 + report.tables()

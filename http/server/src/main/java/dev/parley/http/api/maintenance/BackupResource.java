@@ -1,5 +1,6 @@
 package dev.parley.http.api.maintenance;
 
+import dev.parley.coordination.gossip.chat.Chat;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;
@@ -16,32 +17,41 @@ import dev.parley.http.message.ProblemType;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.backup.ArchiveWriter;
+import dev.parley.store.chat.ChatCheckpoint;
+import dev.parley.store.chat.ChatExtent;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.table.Checkpoint;
 import dev.parley.store.table.MaintenanceLock.Permit;
+import dev.parley.store.view.ClusterState;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** {@code /v1/backup}: the state of this moment as one archive, while reads and writes go on. One at a time in the cluster. */
 public final class BackupResource implements Resource {
+    private static final Logger LOG = LoggerFactory.getLogger(BackupResource.class);
     private static final String ARCHIVE = "application/octet-stream";
     private static final String DUTY = "backup";
 
     private final String cluster;
 
     private final Checkpoints checkpoints;
+    private final Chat chat;
     private final Environment ambient;
     private final BackupLogResource log;
     private final DownloadSlots slots = new DownloadSlots(1);
 
-    public BackupResource(String cluster, Checkpoints checkpoints, Environment ambient) {
+    public BackupResource(String cluster, Checkpoints checkpoints, Chat chat, Environment ambient) {
         this.cluster = cluster;
 
         this.checkpoints = checkpoints;
+        this.chat = chat;
         this.ambient = ambient;
         this.log = new BackupLogResource(ambient);
     }
@@ -100,8 +110,10 @@ public final class BackupResource implements Resource {
     private Answer backup(ApiRequest request, ReadLevel level, Duration timeout, Permit turn, DownloadSlots.Slot slot) {
         Answer answer;
         Position least;
+        boolean takesChat;
         try (OpenRead read = level.open(request.replica())) {
             least = read.view().position();
+            takesChat = ClusterState.formatLevel(read.view()) >= EntryCodec.LEVEL_OF_LASTING_CHAT;
             answer = read.markLevel(Answer.of(200));
         }
         Checkpoint checkpoint = checkpoints
@@ -110,24 +122,41 @@ public final class BackupResource implements Resource {
                         ProblemType.TIMED_OUT,
                         "The backup timed out while the node was flushing its state to disk. Try again"
                                 + " with a longer timeout."));
-        return answer.revision(checkpoint.position().revision()).stream(ARCHIVE, new Copy(checkpoint, turn, slot));
+        try {
+            ChatCheckpoint rooms = takesChat ? chat.checkpoint(timeout) : ChatCheckpoint.NONE;
+            if (takesChat && rooms.extent() != ChatExtent.COMPLETE) {
+                LOG.atWarn()
+                        .addKeyValue("chat", rooms.extent().text())
+                        .log("this backup may lack chat messages; back up another node");
+            }
+            return answer
+                    .revision(checkpoint.position().revision())
+                    .header("Parley-Chat", rooms.extent().text())
+                    .stream(ARCHIVE, new Copy(checkpoint, rooms, turn, slot));
+        } catch (RuntimeException failure) {
+            checkpoint.close();
+            throw failure;
+        }
     }
 
     private final class Copy implements Answer.Stream {
         private final Checkpoint checkpoint;
+        private final ChatCheckpoint rooms;
         private final Permit turn;
         private final DownloadSlots.Slot slot;
 
-        Copy(Checkpoint checkpoint, Permit turn, DownloadSlots.Slot slot) {
+        Copy(Checkpoint checkpoint, ChatCheckpoint rooms, Permit turn, DownloadSlots.Slot slot) {
             this.slot = slot;
             this.checkpoint = checkpoint;
+            this.rooms = rooms;
             this.turn = turn;
         }
 
         @Override
         public void writeTo(OutputStream out) throws IOException {
             try {
-                ArchiveWriter.write(checkpoint, cluster, ambient.epochMillis().getAsLong(), out);
+                ArchiveWriter.write(
+                        checkpoint, rooms, cluster, ambient.epochMillis().getAsLong(), out);
             } catch (StoreFailure damaged) {
                 checkpoints.requestScrub();
                 throw damaged;
@@ -137,6 +166,7 @@ public final class BackupResource implements Resource {
         @Override
         public void close() {
             checkpoint.close();
+            rooms.close();
             turn.close();
             slot.close();
         }

@@ -1,0 +1,111 @@
+package dev.parley.disaster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.fixture.KvClient;
+import dev.parley.fixture.ParleyProcess;
+import dev.parley.fixture.TestCluster;
+import dev.parley.http.cli.fixture.CommandRun;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.store.command.EntryCodec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands take the chat from a real node to a restored one. */
+@Tag("slow")
+final class ChatBackupTest {
+    private static final String ROOMS = "/v1/chat/rooms/";
+
+    @TempDir
+    Path directory;
+
+    private final KvClient client = new KvClient();
+    private TestCluster cluster;
+
+    @AfterEach
+    void close() {
+        client.close();
+        cluster.close();
+    }
+
+    @Test
+    void encryptedAndContinuousBackupsHaveTheChatOnceTheFormatLevelAllowsIt() throws IOException {
+        cluster = TestCluster.withRoomFor(1, directory);
+        start(Map.of("cluster.format-level-max", Integer.toString(EntryCodec.LEVEL_OF_LASTING_CHAT - 1)));
+        post("lobby", "first");
+        assertEquals(
+                "none",
+                json("backup --out " + directory.resolve("held")).path("chat").asText());
+
+        start(Map.of());
+        ParleyProcess.await(
+                "chat in backups",
+                () -> client.get(cluster.port(1), "/v1/backup").body().contains("lobby"));
+        post("private", "deleted");
+        assertEquals(
+                204,
+                client.send(cluster.port(1), "DELETE", ROOMS + "private", "").status());
+        post("lobby", "second");
+        JsonNode backedUp = read("lobby", "").path("messages");
+        String file = directory.resolve("full") + " --key-file " + Files.write(directory.resolve("key"), new byte[32]);
+        assertEquals("complete", json("backup --out " + file).path("chat").asText());
+        assertEquals("complete", json("verify " + file).path("chat").asText());
+        Path continuous = directory.resolve("continuous");
+        try (CommandRun follower = run("backup --follow " + continuous)) {
+            ParleyProcess.await("full backup", () -> follower.errors().contains("verified"));
+            post("lobby", "lost");
+        }
+        String position = read("lobby", "").path("position").asText();
+
+        CommandRun replay = run("restore " + continuous + " --data " + directory.resolve("replayed"));
+        assertEquals(0, replay.exitCode(), replay::errors);
+        assertTrue(
+                replay.errors().matches("(?s).*the chat is that of the full backup of .*, with 2 messages.*"),
+                replay::errors);
+
+        Path restored = directory.resolve("restored");
+        assertEquals(
+                2,
+                json("restore " + file + " --data " + restored)
+                        .path("chat_messages")
+                        .asLong());
+        start(Map.of("data.directory", restored.toString()));
+        assertEquals(backedUp, read("lobby", "").path("messages"));
+        assertEquals(List.of(), read("private", "").findValuesAsText("text"));
+        post("lobby", "new");
+        assertEquals(List.of("new"), read("lobby", "?after=" + position).findValuesAsText("text"));
+    }
+
+    private void start(Map<String, String> settings) {
+        cluster.start(1, settings);
+        cluster.awaitReady(1);
+    }
+
+    private void post(String room, String text) {
+        var answer = client.send(cluster.port(1), "POST", ROOMS + room + "/messages", "{\"text\":\"" + text + "\"}");
+        assertEquals(201, answer.status(), answer::body);
+    }
+
+    private JsonNode read(String room, String query) throws IOException {
+        var answer = client.get(cluster.port(1), ROOMS + room + "/messages" + query);
+        assertEquals(200, answer.status(), answer::body);
+        return Endpoint.JSON.readTree(answer.body());
+    }
+
+    private CommandRun run(String line) {
+        return new CommandRun(cluster.port(1), line, new byte[0]);
+    }
+
+    private JsonNode json(String line) throws IOException {
+        return Endpoint.JSON.readTree(run(line + " --json").output());
+    }
+}
