@@ -842,6 +842,7 @@ schemas:
     channels: The channels, in the order of their names
   ChannelPage:
     messages: The messages, in the order in which this node received them
+    gap: True if messages after the requested position may have been lost
   ChatMessageToSend:
     user: The name of the sender, up to 64 characters; the default is Guest
     text: The message, up to 8,192 bytes

@@ -330,7 +330,7 @@ schemas:
   ChannelMessage: {id: text, node: text, at: time, data: json}
   ChannelSize: {channel: text, messages: integer}
   ChannelList: {channels: [ChannelSize], (filtered): boolean}
-  ChannelPage: {messages: [ChannelMessage], next: text or null}
+  ChannelPage: {messages: [ChannelMessage], next: text or null, (gap): boolean}
   ChatMessageToSend: {(user): text, text: text}
   ChatPage: {room: text, messages: [ChatMessage], more: boolean, position: text}
   ChatRoom: {room: text, messages: integer, dropped: integer, last_at: time}

@@ -149,6 +149,7 @@ export async function follow(path, params, { signal, told, state = () => {}, mis
       pause = 500;
       for await (const message of messages(answer.body)) {
         if (message.id) last = message.id;
+        if (!('data' in message)) continue;
         if (message.event === 'lagged' && 'compacted_revision' in message.data) last = '';
         if (message.event === 'closing') break;
         told(message);
@@ -178,10 +179,7 @@ async function* messages(body) {
       if (done) return;
       const blocks = (rest + value).split('\n\n');
       rest = blocks.pop();
-      for (const block of blocks) {
-        const message = parsed(block);
-        if (message) yield message;
-      }
+      yield* blocks.map(parsed);
     }
   } finally {
     reader.cancel().catch(() => {});
@@ -199,5 +197,5 @@ function parsed(block) {
     else if (line.startsWith('event')) message.event = value;
     else if (line.startsWith('id')) message.id = value;
   }
-  return data.length ? { ...message, data: JSON.parse(data.join('\n')) } : null;
+  return data.length ? { ...message, data: JSON.parse(data.join('\n')) } : message;
 }

@@ -88,7 +88,7 @@ final class ConfigVoterTest {
                     throw new Transport.LinkFailure("there is nobody else");
                 });
         Channels channels = Channels.open(
-                alone, () -> true, System::nanoTime, System::currentTimeMillis, Thread::startVirtualThread);
+                alone, level -> true, System::nanoTime, System::currentTimeMillis, Thread::startVirtualThread);
         voters.add(channels);
         voters.add(ConfigVoter.start(
                 cluster.replica(node),

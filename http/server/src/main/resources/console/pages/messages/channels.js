@@ -17,9 +17,13 @@ export function channelView({ name, signal, go }) {
   const path = `${at('/v1/channels', name)}/messages`;
   const lines = talk(`Messages in ${name}`, 'No messages yet.');
   const add = ({ at: time, node, data }) => lines.add(time, node, JSON.stringify(data));
+  const told = ({ event, data }) => {
+    if (event === 'gap') lines.add(new Date().toISOString(), '', 'Some messages may be missing here.');
+    else if (data.data !== undefined) add(data);
+  };
   get(path, {}, signal).then(async ({ messages, next }) => {
     messages.forEach(add);
-    await follow(path, { after: next ?? null }, { signal, told: ({ data }) => data.data !== undefined && add(data) });
+    await follow(path, { after: next ?? null }, { signal, told });
   }).catch((problem) => !signal.aborted && tell(problem));
   const place = panel(name, lines.node, may('write', 'channel', name) && h('div.content', writer('Message (JSON or text)', (text) => write('POST', path, { body: { data: parsed(text) } }))));
   place.querySelector('header').append(h('div.end', button('Open another channel', () => go({ name: null }))));

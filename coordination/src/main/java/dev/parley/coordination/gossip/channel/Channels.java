@@ -11,13 +11,17 @@ import dev.parley.coordination.gossip.RepeatSchedule;
 import dev.parley.coordination.gossip.RetentionLimit;
 import dev.parley.store.chat.Author;
 import dev.parley.store.chat.Erasure;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Claimant;
 import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.MemoryBudget;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
@@ -25,7 +29,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 
 /**
@@ -54,7 +58,11 @@ public final class Channels implements PeerService, AutoCloseable {
     /** After each round of letters, so that what is published meanwhile shares the next: a letter costs more than its messages. */
     private static final Duration SEND_PAUSE = Duration.ofMillis(5);
 
+    /** A node counts as caught up once it has met no peer and copied no old message for several rounds of comparison. */
+    private static final Duration CAUGHT_UP_AFTER = Duration.ofSeconds(3);
+
     private final Mesh mesh;
+    private final LongSupplier nanos;
     private final Publisher self;
     private final LongSupplier epochMillis;
     private final SortedMap<String, Topic> topics = new TreeMap<>();
@@ -65,30 +73,40 @@ public final class Channels implements PeerService, AutoCloseable {
 
     private final NameShares shares = new NameShares(CountedLimit.CHANNELS);
     private final Deletions deletions;
-    private final BooleanSupplier isUpgraded;
+    private final IntPredicate hasLevel;
     private volatile boolean hasReserve;
+    private volatile boolean hasSummaries;
+    private volatile boolean areAllReachable;
+
+    /** The last known process of each member. */
+    private final Map<String, Publisher> processes = new HashMap<>();
+
+    private Set<Publisher> running = Set.of();
+    private long catchingUpNanos;
 
     /** New topics number this node's messages from here on, so that a position in a deleted topic covers none of them. */
     private long lastErased;
 
-    private Channels(Mesh mesh, BooleanSupplier isUpgraded, LongSupplier nanos, LongSupplier epochMillis) {
-        this.isUpgraded = isUpgraded;
+    private Channels(Mesh mesh, IntPredicate hasLevel, LongSupplier nanos, LongSupplier epochMillis) {
+        this.hasLevel = hasLevel;
+        this.nanos = nanos;
         this.deletions = new Deletions(mesh, DELETIONS_SERVICE, CountedLimit.CHANNEL_DELETIONS, new Eraser(), nanos);
         this.mesh = mesh;
         this.self = Publisher.of(mesh.self());
         this.epochMillis = epochMillis;
+        met(self);
     }
 
     /**
      * Before the mesh starts.
      *
-     * @param isUpgraded whether all members know the reserve; older ones disconnect from a node that has more topics than the limit
+     * @param hasLevel whether the cluster has reached a format level
      * @param epochMillis the wall clock, for people
      * @param loops runs what goes on until {@link #close}, and again when it crashed
      */
     public static Channels open(
-            Mesh mesh, BooleanSupplier isUpgraded, LongSupplier nanos, LongSupplier epochMillis, Executor loops) {
-        Channels channels = new Channels(mesh, isUpgraded, nanos, epochMillis);
+            Mesh mesh, IntPredicate hasLevel, LongSupplier nanos, LongSupplier epochMillis, Executor loops) {
+        Channels channels = new Channels(mesh, hasLevel, nanos, epochMillis);
         mesh.register(SERVICE, channels);
         mesh.register(DELETIONS_SERVICE, channels.deletions);
         loops.execute(channels::compare);
@@ -130,6 +148,9 @@ public final class Channels implements PeerService, AutoCloseable {
     private void take(String name, Topic topic, ChannelMessage message, long floor) {
         if (topic.take(message, floor)) {
             retained.added(message.bytes(), topics.values());
+            if (!running.contains(message.publisher())) {
+                catchingUpNanos = nanos.getAsLong();
+            }
             readers.wake(name);
         }
     }
@@ -157,7 +178,9 @@ public final class Channels implements PeerService, AutoCloseable {
         @Override
         public SortedMap<Author, Long> newest(String name) {
             SortedMap<Author, Long> newest = new TreeMap<>();
-            Channels.this.newest(name).seen().forEach((publisher, last) -> newest.put(publisher.author(), last));
+            synchronized (topics) {
+                topicOrEmpty(name).newest().seen().forEach((publisher, last) -> newest.put(publisher.author(), last));
+            }
             return newest;
         }
 
@@ -195,25 +218,35 @@ public final class Channels implements PeerService, AutoCloseable {
     /** Behind the newest message this node has. */
     public Position newest(String name) {
         synchronized (topics) {
-            return Optional.ofNullable(topics.get(name)).map(Topic::newest).orElse(Position.START);
+            return read(name, topicOrEmpty(name).newest(), 0).next();
         }
     }
 
-    /** Messages not covered by the position, and the position that covers them too. */
-    public record Page(List<ChannelMessage> messages, Position next) {}
+    private Topic topicOrEmpty(String name) {
+        Topic topic = topics.get(name);
+        return topic == null ? new Topic(0, 0) : topic;
+    }
+
+    /** The text of a position for a stream. It is never empty, because clients do not send an empty id back. */
+    public String eventId(Position position) {
+        return (position.equals(Position.START) ? Position.of(self, 0) : position).text();
+    }
+
+    /**
+     * Unread messages.
+     *
+     * @param start the position before the first of them
+     * @param next the position after the last of them
+     * @param hasGap whether the reader may have missed messages that it will never get
+     */
+    public record Page(Position start, List<ChannelMessage> messages, Position next, boolean hasGap) {}
 
     public Page read(String name, Position after, int limit) {
-        List<ChannelMessage> messages;
         synchronized (topics) {
-            messages = Optional.ofNullable(topics.get(name))
-                    .map(topic -> topic.after(after, limit))
-                    .orElse(List.of());
+            boolean isCaughtUp = nanos.getAsLong() - catchingUpNanos >= CAUGHT_UP_AFTER.toNanos();
+            return topicOrEmpty(name)
+                    .read(after, limit, new TopicReader.Peers(running, isCaughtUp, areAllReachable, hasSummaries));
         }
-        Position next = after;
-        for (ChannelMessage message : messages) {
-            next = next.with(message);
-        }
-        return new Page(messages, next);
     }
 
     /** {@link #read}; waits for a message when there is none, up to {@code patience}. */
@@ -222,7 +255,7 @@ public final class Channels implements PeerService, AutoCloseable {
         CountDownLatch arrival = readers.add(name);
         try {
             Page page = read(name, after, limit);
-            if (!page.messages().isEmpty() || closed.get()) {
+            if (!page.messages().isEmpty() || page.hasGap() || closed.get()) {
                 return page;
             }
             return arrival.await(patience.toMillis(), TimeUnit.MILLISECONDS) ? read(name, after, limit) : page;
@@ -239,16 +272,21 @@ public final class Channels implements PeerService, AutoCloseable {
     @Override
     public void received(PeerIdentity from, Bytes content) {
         switch (TopicMessage.decode(content)) {
-            case TopicMessage.Published(String name, var messages) -> {
+            case TopicMessage.Published(String name, var messages, Position dropped) -> {
                 synchronized (topics) {
-                    topic(name, Claimant.NODE).ifPresent(topic -> receive(name, topic, messages));
+                    topic(name, Claimant.NODE).ifPresent(topic -> receive(name, topic, messages, dropped));
                 }
             }
             case TopicMessage.Newest(var positions) -> sendMissing(from.node(), positions);
         }
     }
 
-    private void receive(String name, Topic topic, List<Topic.Sent> messages) {
+    private void receive(String name, Topic topic, List<Topic.Sent> messages, Position dropped) {
+        dropped.seen().forEach((publisher, last) -> {
+            if (!deletions.covers(name, publisher.author(), last) && topic.skip(publisher, last)) {
+                readers.wake(name);
+            }
+        });
         for (Topic.Sent sent : messages) {
             ChannelMessage message = sent.message();
             if (!deletions.covers(name, message.publisher().author(), message.sequence())) {
@@ -263,8 +301,9 @@ public final class Channels implements PeerService, AutoCloseable {
             topics.forEach((name, topic) -> {
                 Position position = theirs.getOrDefault(name, Position.START);
                 List<Topic.Sent> missing = topic.missing(position, ROUND_MESSAGES_MAX, ROUND_BYTES_MAX);
-                if (!missing.isEmpty()) {
-                    Bytes letter = new TopicMessage.Published(name, missing).encode();
+                Position dropped = topic.droppedAfter(position);
+                if (!missing.isEmpty() || !dropped.equals(Position.START)) {
+                    Bytes letter = new TopicMessage.Published(name, missing, dropped).encode();
                     mesh.send(node, SERVICE, priority(name), letter);
                 }
             });
@@ -273,13 +312,33 @@ public final class Channels implements PeerService, AutoCloseable {
 
     @Override
     public void connected(PeerIdentity peer, LinkType lane) {
+        met(Publisher.of(peer));
         mesh.send(peer.node(), SERVICE, lane == LinkType.CONTROL ? Priority.EVENTS : Priority.DATA, newest().encode());
+    }
+
+    private void met(Publisher process) {
+        synchronized (topics) {
+            processes.put(process.node(), process);
+            running = Set.copyOf(processes.values());
+            catchingUpNanos = nanos.getAsLong();
+        }
+    }
+
+    @Override
+    public void removed(String node) {
+        synchronized (topics) {
+            processes.remove(node);
+            running = Set.copyOf(processes.values());
+        }
     }
 
     private TopicMessage newest() {
         synchronized (topics) {
             SortedMap<String, Position> positions = new TreeMap<>();
-            topics.forEach((name, topic) -> positions.put(name, topic.newest()));
+            topics.forEach((name, topic) -> {
+                topic.refresh(running);
+                positions.put(name, topic.newest());
+            });
             return new TopicMessage.Newest(positions);
         }
     }
@@ -291,7 +350,9 @@ public final class Channels implements PeerService, AutoCloseable {
                 last = closed.get();
                 awaitUnsent()
                         .forEach((name, sent) -> mesh.sendToAll(
-                                SERVICE, priority(name), new TopicMessage.Published(name, sent).encode()));
+                                SERVICE,
+                                priority(name),
+                                new TopicMessage.Published(name, sent, Position.START).encode()));
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -335,8 +396,13 @@ public final class Channels implements PeerService, AutoCloseable {
                 mesh.sendToAll(SERVICE, Priority.DATA, positions);
             }
             deletions.maintain();
-            if (!hasReserve && isUpgraded.getAsBoolean()) {
+            areAllReachable = mesh.reachable().containsAll(mesh.peers());
+            // Older nodes disconnect from a node that has more topics than the limit.
+            if (!hasReserve && hasLevel.test(EntryCodec.LEVEL_OF_RESERVES)) {
                 hasReserve = true;
+            }
+            if (!hasSummaries && hasLevel.test(EntryCodec.LEVEL_OF_LASTING_CHAT)) {
+                hasSummaries = true;
             }
             LockSupport.parkNanos(COMPARE_EVERY.toNanos());
         }

@@ -2,6 +2,7 @@ package dev.parley.coordination.gossip.channel;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -39,7 +40,7 @@ final class MessageBuffer {
         bytes += message.bytes();
     }
 
-    void removeOldest() {
+    ChannelMessage removeOldest() {
         ChannelMessage oldest = messages.remove();
         List<Entry> entries = entriesOf(oldest.publisher());
         entries.removeFirst();
@@ -47,6 +48,7 @@ final class MessageBuffer {
             byPublisher.remove(oldest.publisher());
         }
         bytes -= oldest.bytes();
+        return oldest;
     }
 
     void removeIf(Predicate<ChannelMessage> condition) {
@@ -65,6 +67,10 @@ final class MessageBuffer {
         return bytes;
     }
 
+    boolean has(Publisher publisher) {
+        return byPublisher.containsKey(publisher);
+    }
+
     /** The publisher must have a message in the buffer. */
     long firstSequence(Publisher publisher) {
         return entriesOf(publisher).getFirst().message().sequence();
@@ -80,10 +86,16 @@ final class MessageBuffer {
      * @param isRead if it holds for a message, it must hold for the publisher's earlier ones
      */
     List<ChannelMessage> unread(Predicate<ChannelMessage> isRead, int limit) {
+        return unread(byPublisher.keySet(), isRead, limit);
+    }
+
+    /** Returns the oldest unread messages of some publishers. */
+    List<ChannelMessage> unread(Collection<Publisher> publishers, Predicate<ChannelMessage> isRead, int limit) {
         Queue<Cursor> cursors = new PriorityQueue<>(
                 Comparator.comparingLong(cursor -> cursor.entry().arrival()));
-        for (List<Entry> entries : byPublisher.values()) {
-            if (!isRead.test(entries.getLast().message())) {
+        for (Publisher publisher : publishers) {
+            List<Entry> entries = byPublisher.get(publisher);
+            if (entries != null && !isRead.test(entries.getLast().message())) {
                 cursors.add(new Cursor(entries, firstUnread(entries, isRead)));
             }
         }

@@ -4,8 +4,7 @@ import dev.parley.coordination.gossip.RetentionLimit;
 import dev.parley.store.chat.Erasure;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Set;
 
 /**
  * The last messages of one topic, in the order in which this node got them, and of each publisher how far. Pure. Not
@@ -15,7 +14,7 @@ final class Topic implements RetentionLimit.Buffer {
     private final int messagesMax;
     private final int bytesMax;
     private final MessageBuffer last = new MessageBuffer();
-    private final SortedMap<Publisher, Long> heads = new TreeMap<>();
+    private final Heads heads = new Heads(last::has);
     private long sent;
     private long firstOwn = 1;
 
@@ -26,7 +25,7 @@ final class Topic implements RetentionLimit.Buffer {
 
     /** Of the publisher: its next message. */
     long nextSequence(Publisher publisher) {
-        return heads.getOrDefault(publisher, 0L) + 1;
+        return heads.of(publisher) + 1;
     }
 
     /**
@@ -41,17 +40,47 @@ final class Topic implements RetentionLimit.Buffer {
         if (message.sequence() != next && !lost) {
             return false;
         }
-        heads.put(message.publisher(), message.sequence());
+        heads.advance(message.publisher(), message.sequence());
         last.add(message);
         while (last.size() > messagesMax || last.bytes() > bytesMax && last.size() > 1) {
-            last.removeOldest();
+            dropOldest();
         }
         return true;
     }
 
+    private void dropOldest() {
+        ChannelMessage oldest = last.removeOldest();
+        heads.drop(oldest.publisher(), oldest.sequence());
+    }
+
+    /** Gives up on the messages up to this number, which another node has dropped. Returns false if none of them is missing. */
+    boolean skip(Publisher publisher, long sequence) {
+        if (sequence <= heads.of(publisher)) {
+            return false;
+        }
+        heads.advance(publisher, sequence);
+        heads.drop(publisher, sequence);
+        return true;
+    }
+
+    /** The dropped messages that a node at this position never got. */
+    Position droppedAfter(Position theirs) {
+        return heads.droppedAfter(theirs);
+    }
+
+    /** Takes the current processes of the members, and forgets old publishers without messages. */
+    void refresh(Set<Publisher> running) {
+        heads.refresh(running);
+    }
+
+    Channels.Page read(Position after, int limit, TopicReader.Peers peers) {
+        refresh(peers.running());
+        return new TopicReader(heads, last, peers, after).read(limit);
+    }
+
     /** The number of this node's next message. If it has none in the topic, its numbers begin after {@code lastErased}. */
     long nextOwnSequence(Publisher self, long lastErased) {
-        if (heads.containsKey(self)) {
+        if (heads.of(self) > 0) {
             return nextSequence(self);
         }
         sent = lastErased;
@@ -67,9 +96,7 @@ final class Topic implements RetentionLimit.Buffer {
     void erase(Erasure erasure) {
         last.removeIf(message ->
                 message.sequence() <= erasure.lastOf(message.publisher().author()));
-        heads.entrySet()
-                .removeIf(
-                        head -> head.getValue() <= erasure.lastOf(head.getKey().author()));
+        heads.erase(erasure);
     }
 
     int size() {
@@ -79,18 +106,18 @@ final class Topic implements RetentionLimit.Buffer {
     @Override
     public long shrinkTo(long retainedMax) {
         while (last.bytes() > retainedMax) {
-            last.removeOldest();
+            dropOldest();
         }
         return last.bytes();
     }
 
     /** Of each publisher the last number. */
     Position newest() {
-        return Position.of(heads);
+        return heads.position();
     }
 
     boolean isEmpty() {
-        return heads.isEmpty();
+        return heads.publishers().isEmpty();
     }
 
     /** Messages that the position does not cover, in the order in which they came. */
@@ -104,12 +131,12 @@ final class Topic implements RetentionLimit.Buffer {
      */
     List<ChannelMessage> takeUnsent(Publisher self, int messagesMaxNow, int bytesMaxNow) {
         long before = sent;
-        sent = heads.getOrDefault(self, 0L);
+        sent = heads.of(self);
         if (sent <= before) {
             return List.of();
         }
-        List<ChannelMessage> unsent = last.unread(
-                message -> !message.publisher().equals(self) || message.sequence() <= before, messagesMaxNow);
+        List<ChannelMessage> unsent =
+                last.unread(List.of(self), message -> message.sequence() <= before, messagesMaxNow);
         return fitting(unsent, bytesMaxNow);
     }
 

@@ -11,7 +11,8 @@ import java.util.TreeMap;
 
 /** What nodes tell each other about channels. */
 sealed interface TopicMessage {
-    record Published(String topic, List<Topic.Sent> messages) implements TopicMessage {}
+    /** @param dropped what the receiver lacks and the sender has dropped. It is encoded last, where older releases ignore it. */
+    record Published(String topic, List<Topic.Sent> messages, Position dropped) implements TopicMessage {}
 
     /** How far the sender is in each topic. */
     record Newest(SortedMap<String, Position> positions) implements TopicMessage {}
@@ -19,21 +20,19 @@ sealed interface TopicMessage {
     default Bytes encode() {
         BinaryWriter out = new BinaryWriter(256);
         switch (this) {
-            case Published(String topic, List<Topic.Sent> messages) -> {
+            case Published(String topic, List<Topic.Sent> messages, Position dropped) -> {
                 out.u8(1).text(topic).i32(messages.size());
                 for (Topic.Sent sent : messages) {
                     sent.message().writeTo(out);
                     out.i64(sent.floor());
                 }
+                if (!dropped.equals(Position.START)) {
+                    write(out, dropped);
+                }
             }
             case Newest(var positions) -> {
                 out.u8(2).i32(positions.size());
-                positions.forEach((topic, position) -> {
-                    out.text(topic).i32(position.seen().size());
-                    position.seen().forEach((publisher, sequence) -> out.text(publisher.node())
-                            .i64(publisher.incarnation())
-                            .i64(sequence));
-                });
+                positions.forEach((topic, position) -> write(out.text(topic), position));
             }
         }
         return out.toBytes();
@@ -46,7 +45,9 @@ sealed interface TopicMessage {
             case 1 -> {
                 String topic = in.text();
                 yield new Published(
-                        topic, in.list(content.size(), () -> new Topic.Sent(ChannelMessage.read(in), in.i64())));
+                        topic,
+                        in.list(content.size(), () -> new Topic.Sent(ChannelMessage.read(in), in.i64())),
+                        in.isAtEnd() ? Position.START : position(in, content.size()));
             }
             case 2 -> {
                 SortedMap<String, Position> positions = new TreeMap<>();
@@ -60,12 +61,19 @@ sealed interface TopicMessage {
         };
     }
 
+    private static void write(BinaryWriter out, Position position) {
+        out.i32(position.seen().size());
+        position.seen()
+                .forEach((publisher, sequence) ->
+                        out.text(publisher.node()).i64(publisher.incarnation()).i64(sequence));
+    }
+
     private static Position position(BinaryReader in, int countMax) {
         SortedMap<Publisher, Long> seen = new TreeMap<>();
         int count = in.count(countMax);
         for (int i = 0; i < count; i++) {
             seen.put(new Publisher(in.text(), in.i64()), in.i64());
         }
-        return new Position(seen);
+        return Position.of(seen);
     }
 }

@@ -38,7 +38,8 @@ class ChannelsTest {
     private void open(Mesh mesh) {
         channels.put(
                 mesh.self().node(),
-                Channels.open(mesh, () -> true, System::nanoTime, System::currentTimeMillis, parts.part("channels")));
+                Channels.open(
+                        mesh, level -> true, System::nanoTime, System::currentTimeMillis, parts.part("channels")));
     }
 
     @AfterEach
@@ -169,5 +170,21 @@ class ChannelsTest {
         node.publish("quiet", Bytes.utf8("1"));
 
         assertEquals(1, page.get().messages().size());
+    }
+
+    @Test
+    void aRestartedNodeLearnsWhichMessagesWereDropped() {
+        trio.kill("n3");
+        channels.remove("n3").close();
+        publish("n2", 0, 1);
+        await().until(() -> read("n1", "n2").size() == 1);
+        trio.kill("n2");
+        channels.remove("n2").close();
+        publish("n1", 0, Channels.KEPT_MAX);
+
+        trio.start("n3", this::open);
+
+        await().until(() -> channels.get("n3").exists("t"));
+        assertTrue(channels.get("n3").read("t", Position.START, 1).hasGap());
     }
 }

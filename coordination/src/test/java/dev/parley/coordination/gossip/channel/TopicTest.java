@@ -118,7 +118,8 @@ class TopicTest {
 
     @Test
     void messagesComeOutOfTheirCodecAsTheyWentIn() {
-        TopicMessage published = new TopicMessage.Published("t", List.of(new Topic.Sent(message(TWO, 3), 2)));
+        TopicMessage published =
+                new TopicMessage.Published("t", List.of(new Topic.Sent(message(TWO, 3), 2)), Position.of(ONE, 4));
         assertEquals(published, TopicMessage.decode(published.encode()));
         TopicMessage newest =
                 new TopicMessage.Newest(new java.util.TreeMap<>(Map.of("t", Position.of(Map.of(ONE, 5L, TWO, 7L)))));

@@ -59,7 +59,7 @@ final class GossipParts implements AutoCloseable {
         var groups = Groups.open(mesh, ambient.nanos(), ambient.epochMillis(), parts.part("groups"));
         var channels = Channels.open(
                 mesh,
-                () -> GossipNames.isUpgraded(replica),
+                level -> GossipNames.hasLevel(replica, level),
                 ambient.nanos(),
                 ambient.epochMillis(),
                 parts.part("channels"));

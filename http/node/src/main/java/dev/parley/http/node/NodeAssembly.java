@@ -123,7 +123,8 @@ final class NodeAssembly {
         if (config.zookeeper() instanceof ZooKeeperSettings.External) {
             identity.rememberZooKeeper(cluster.connectForOthers());
         }
-        var self = new PeerIdentity(id, environment.ids().get());
+        var self = PeerIdentity.startedAt(
+                id, environment.epochMillis().getAsLong(), environment.ids().get());
         Plugins plugins = config.plugins().map(Plugins::load).orElse(Plugins.NONE);
         var setup = new NodeSetup(config, version, directory, cluster, self, plugins);
         long startNanos = runtime.nanos();

@@ -98,6 +98,15 @@ public final class SseClient implements AutoCloseable {
         return line.toString(StandardCharsets.UTF_8);
     }
 
+    /** The id in the block that begins the stream. Call it first. */
+    public String firstId() throws IOException {
+        String id = "";
+        for (String line = line(); !line.isEmpty(); line = line()) {
+            id = line.startsWith("id: ") ? line.substring(4) : id;
+        }
+        return id;
+    }
+
     /** The next message that has data. */
     public Message next() {
         try {

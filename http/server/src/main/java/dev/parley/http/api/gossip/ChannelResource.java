@@ -27,6 +27,7 @@ import dev.parley.store.data.Limits;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -35,6 +36,9 @@ import java.util.function.LongSupplier;
 /** {@code /v1/channels}: what one publishes, all get. */
 public final class ChannelResource implements Resource {
     private static final int LIMIT_DEFAULT = 100;
+
+    /** A position is shortened between two reads, and each message of a read may add a publisher to it. */
+    private static final int STREAM_BATCH = 16;
 
     private final Channels channels;
     private final LongSupplier nanos;
@@ -98,7 +102,11 @@ public final class ChannelResource implements Resource {
                 .intValue();
         Optional<Position> after = after(request, params);
         if (!EventWriter.isWantedBy(request)) {
-            return page(request.caller(), topic, channels.read(topic, after.orElse(Position.START), limit));
+            return page(
+                    request.caller(),
+                    topic,
+                    channels.read(topic, after.orElse(Position.START), limit),
+                    after.isPresent());
         }
         if (params.has("limit")) {
             throw Problem.parameter(
@@ -120,12 +128,15 @@ public final class ChannelResource implements Resource {
     }
 
     /** Whether the client prefers a stream; without a word from it the answer is JSON. */
-    private static Answer page(Caller caller, String topic, Channels.Page page) {
+    private static Answer page(Caller caller, String topic, Channels.Page page, boolean isResumed) {
         JsonWriter json = new JsonWriter(4 << 10);
         json.object().name("messages").array();
         page.messages().forEach(message -> ConfigNews.seen(caller, topic, message.data())
                 .ifPresent(data -> write(json, message, data)));
         json.endArray().name("next").text(page.next().text());
+        if (isResumed && page.hasGap()) {
+            json.name("gap").bool(true);
+        }
         return Answer.json(200, json.end());
     }
 
@@ -150,9 +161,16 @@ public final class ChannelResource implements Resource {
 
         @Override
         public void writeTo(OutputStream out) throws IOException {
-            EventWriter writer = new EventWriter(out, nanos);
+            EventWriter writer = new EventWriter(out, nanos, channels.eventId(position));
+            boolean hasMore = false;
             while (!stopping.getAsBoolean()) {
-                Channels.Page page = channels.await(topic, position, LIMIT_DEFAULT, EventWriter.SLICE);
+                Channels.Page page =
+                        channels.await(topic, position, STREAM_BATCH, hasMore ? Duration.ZERO : EventWriter.SLICE);
+                position = page.start();
+                if (page.hasGap()) {
+                    writer.event("gap", channels.eventId(position), json -> json.object()
+                            .end());
+                }
                 for (ChannelMessage message : page.messages()) {
                     position = position.with(message);
                     Optional<Bytes> data = ConfigNews.seen(caller, topic, message.data());
@@ -160,7 +178,11 @@ public final class ChannelResource implements Resource {
                         writer.event("", position.text(), json -> write(json, message, data.get()));
                     }
                 }
-                writer.flushOrKeepAlive();
+                position = page.next();
+                hasMore = page.messages().size() == STREAM_BATCH;
+                if (!hasMore) {
+                    writer.flushOrKeepAlive();
+                }
             }
             writer.closing();
         }

@@ -23,10 +23,15 @@ public final class GossipNames {
 
     /** Whether this node knows that all members support reserves and deletions. */
     public static boolean isUpgraded(Replica replica) {
+        return hasLevel(replica, EntryCodec.LEVEL_OF_RESERVES);
+    }
+
+    /** Whether this node knows that the cluster has reached a format level. */
+    public static boolean hasLevel(Replica replica, int level) {
         return replica.view()
                 .map(view -> {
                     try (view) {
-                        return ClusterState.formatLevel(view) >= EntryCodec.LEVEL_OF_RESERVES;
+                        return ClusterState.formatLevel(view) >= level;
                     }
                 })
                 .orElse(false);

@@ -37,7 +37,7 @@ public final class EventWriter {
     /**
      * Also sends the position at which the stream begins, so that a client can resume before it has received an event.
      *
-     * @param firstId ASCII, empty for none
+     * @param firstId ASCII; an empty id is not sent
      */
     public EventWriter(OutputStream out, LongSupplier nanos, String firstId) throws IOException {
         this.out = out;

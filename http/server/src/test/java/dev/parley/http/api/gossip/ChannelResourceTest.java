@@ -2,12 +2,14 @@ package dev.parley.http.api.gossip;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.gossip.channel.Channels;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.SseClient;
 import dev.parley.http.server.TestServer;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -134,5 +136,33 @@ class ChannelResourceTest {
                         .status());
         assertEquals(405, server.delete("/v1/channels/t/messages").status());
         assertEquals(0, server.http().faults());
+    }
+
+    @Test
+    void aStreamResumesFromItsFirstIdOrLearnsOfTheGap() throws IOException {
+        String path = "/v1/channels/quiet/messages";
+        String first;
+        try (SseClient events = SseClient.open(server, path, "Accept: text/event-stream")) {
+            first = events.firstId();
+        }
+        assertFalse(first.isEmpty());
+        publish("quiet", "1");
+        try (SseClient events = SseClient.open(server, path, "Accept: text/event-stream", "Last-Event-ID: " + first)) {
+            assertEquals(1, events.next().data().get("data").asInt());
+        }
+
+        for (int i = 0; i < 130; i++) {
+            publish("quiet", '"' + "x".repeat(Channels.DATA_BYTES_MAX - 2) + '"');
+        }
+
+        assertTrue(
+                server.get(path + "?limit=1&after=" + first).json().path("gap").asBoolean());
+        assertFalse(server.get(path + "?limit=1").json().has("gap"));
+        try (SseClient events = SseClient.open(server, path, "Accept: text/event-stream", "Last-Event-ID: " + first)) {
+            SseClient.Message gap = events.next();
+            assertEquals("gap", gap.name());
+            assertTrue(events.next().data().has("data"));
+            assertFalse(server.get(path + "?limit=1&after=" + gap.id()).json().has("gap"));
+        }
     }
 }

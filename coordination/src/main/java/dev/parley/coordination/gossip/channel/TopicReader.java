@@ -1,0 +1,160 @@
+package dev.parley.coordination.gossip.channel;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * One read of a topic: finds the unread messages, notices missed ones, and keeps the position short.
+ *
+ * <p>Each start of a node adds a publisher, so a position cannot name them all. It names the running publishers, the most recent ones and
+ * those that are partly read. A {@link PublisherSummary} stands for all others up to some start time, and a read visits none of those.
+ *
+ * <p>A summary could hide a message that arrives very late, or one from a node whose clock was far behind when it started. It therefore has
+ * a checksum of what the reader really got. A node that computes another checksum reports a gap and issues a new summary, unless it is still
+ * catching up. A gap is also reported for unread messages that were dropped, and for a publisher that the cluster no longer knows.
+ */
+final class TopicReader {
+    /** Finished publishers stay named for a while, because their last messages may still be on their way. */
+    private static final int RECENT_PUBLISHERS = 6;
+
+    /**
+     * What the node knows about the cluster.
+     *
+     * @param running the current process of each member, including this node
+     * @param isCaughtUp whether this node has copied the old messages of the reachable members
+     * @param maySummarize whether all members can parse a summary
+     */
+    record Peers(Set<Publisher> running, boolean isCaughtUp, boolean areAllReachable, boolean maySummarize) {}
+
+    private final Heads heads;
+    private final MessageBuffer buffer;
+    private final Peers peers;
+    private final SortedMap<Publisher, Long> named;
+    private PublisherSummary summary;
+    private boolean hasGap;
+
+    TopicReader(Heads heads, MessageBuffer buffer, Peers peers, Position position) {
+        this.heads = heads;
+        this.buffer = buffer;
+        this.peers = peers;
+        this.named = new TreeMap<>(position.seen());
+        this.summary = position.summary();
+    }
+
+    Channels.Page read(int limit) {
+        boolean isVerified = isSummaryTrue();
+        hasGap = !isVerified && peers.isCaughtUp();
+        boolean mayRewrite = isVerified || hasGap;
+        if (peers.isCaughtUp()) {
+            forgetVanished();
+        }
+        List<Publisher> candidates = new ArrayList<>(named.keySet());
+        afterSummary().stream().filter(this::isUnnamed).forEach(candidates::add);
+        candidates.forEach(this::skipDropped);
+        List<ChannelMessage> messages =
+                buffer.unread(candidates, message -> message.sequence() <= seen(message.publisher()), limit);
+        Position start = position(mayRewrite);
+        for (ChannelMessage message : messages) {
+            long seen = seen(message.publisher());
+            hasGap |= message.sequence() > seen + 1 && seen < heads.dropped(message.publisher());
+            named.put(message.publisher(), message.sequence());
+        }
+        return new Channels.Page(start, messages, messages.isEmpty() ? start : position(mayRewrite), hasGap);
+    }
+
+    private long seen(Publisher publisher) {
+        return named.getOrDefault(publisher, 0L);
+    }
+
+    private boolean isUnnamed(Publisher publisher) {
+        return !named.containsKey(publisher);
+    }
+
+    private boolean hasEnded(Publisher publisher) {
+        return !peers.running().contains(publisher);
+    }
+
+    private Set<Publisher> afterSummary() {
+        return heads.publishers().tailSet(Publisher.firstAt(summary.toMillis() + 1));
+    }
+
+    private boolean isSummaryTrue() {
+        return summary.checksum() == heads.checksum(summary.fromMillis(), summary.toMillis(), named.keySet())
+                && peers.running().stream().filter(this::isSummarized).allMatch(publisher -> heads.of(publisher) == 0)
+                && heads.publishers().headSet(Publisher.firstAt(summary.fromMillis())).stream()
+                        .filter(this::isSummarized)
+                        .noneMatch(buffer::has);
+    }
+
+    private boolean isSummarized(Publisher publisher) {
+        return summary.includes(publisher) && isUnnamed(publisher);
+    }
+
+    /** An unreachable member may still bring the messages of an unknown publisher, which the reader must not get twice. */
+    private void forgetVanished() {
+        for (Publisher publisher : List.copyOf(named.keySet())) {
+            if (hasEnded(publisher)
+                    && heads.of(publisher) == 0
+                    && (peers.areAllReachable() || summary.includes(publisher))) {
+                hasGap |= seen(publisher) > 0;
+                named.remove(publisher);
+            }
+        }
+    }
+
+    private void skipDropped(Publisher publisher) {
+        long seen = seen(publisher);
+        long dropped = heads.dropped(publisher);
+        if (seen < dropped
+                && buffer.unread(List.of(publisher), message -> message.sequence() <= seen, 1).stream()
+                        .allMatch(next -> next.sequence() > dropped)) {
+            named.put(publisher, dropped);
+            hasGap = true;
+        }
+    }
+
+    private Position position(boolean mayRewrite) {
+        if (mayRewrite) {
+            long toMillis = peers.maySummarize() ? summarizeFinished() : summary.toMillis();
+            if (toMillis >= 0) {
+                peers.running().stream()
+                        .filter(publisher -> publisher.startMillis() <= toMillis)
+                        .forEach(publisher -> named.putIfAbsent(publisher, heads.of(publisher)));
+                long fromMillis = Math.min(heads.checkedFromMillis(), toMillis + 1);
+                summary = new PublisherSummary(
+                        fromMillis, toMillis, heads.checksum(fromMillis, toMillis, named.keySet()));
+            }
+        }
+        return new Position(summary, named);
+    }
+
+    /** Stops naming old publishers if that shortens the position, and returns the time up to which the summary must reach. */
+    private long summarizeFinished() {
+        // A start by a clock that was far ahead must not pull future publishers into the summary.
+        long newestMillis =
+                peers.running().stream().mapToLong(Publisher::startMillis).max().orElse(0);
+        List<Publisher> finished = named.keySet().stream()
+                .filter(publisher -> hasEnded(publisher) && publisher.startMillis() <= newestMillis)
+                .filter(publisher -> heads.of(publisher) > 0 && seen(publisher) >= heads.of(publisher))
+                .toList();
+        if (finished.size() <= RECENT_PUBLISHERS) {
+            return summary.toMillis();
+        }
+        List<Publisher> old = finished.subList(0, finished.size() - RECENT_PUBLISHERS);
+        long toMillis = Math.max(summary.toMillis(), old.getLast().startMillis());
+        List<Publisher> unread = afterSummary().stream()
+                .takeWhile(publisher -> publisher.startMillis() <= toMillis)
+                .filter(this::isUnnamed)
+                .limit(old.size())
+                .toList();
+        if (unread.size() == old.size()) {
+            return summary.toMillis();
+        }
+        unread.forEach(publisher -> named.put(publisher, 0L));
+        old.forEach(named::remove);
+        return toMillis;
+    }
+}
