@@ -10,10 +10,21 @@ import dev.parley.store.data.Malformed;
  *
  * @param term of several nodes that speak of a member the highest term counts, then the greater node name: who takes a
  *     member over from another node takes the next term
- * @param left says that the member is gone, to who may still hold an entry of a lower term
  * @param user whose member it is; empty when nobody said
  */
-record GroupEntry(Name name, Bytes data, long joinedAtMillis, long term, boolean left, String user) {
+record GroupEntry(Name name, Bytes data, long joinedAtMillis, long term, Kind kind, String user) {
+    /** Sent by ordinal. Version 1.3 and older know only the first two, and take the other two for those. */
+    enum Kind {
+        /** The member stays while it renews, and a higher term replaces this entry. */
+        RENEWED,
+        /** An older node ends the lower terms. It also says this when one of several connections closes, so connections ignore it. */
+        FAREWELL,
+        /** The member has a connection to this node, whatever other nodes it uses. */
+        CONNECTED,
+        /** Somebody has asked to remove the member, which ends all lower terms. */
+        REMOVED
+    }
+
     private static final int LEFT = 1;
 
     /** Nodes of the releases before this flag know only {@link #LEFT}. */
@@ -28,13 +39,22 @@ record GroupEntry(Name name, Bytes data, long joinedAtMillis, long term, boolean
         }
     }
 
+    boolean left() {
+        return kind == Kind.FAREWELL || kind == Kind.REMOVED;
+    }
+
+    GroupEntry with(long newTerm, Kind newKind) {
+        return new GroupEntry(name, data, joinedAtMillis, newTerm, newKind, user);
+    }
+
+    /** Writes the part that all releases know. {@link GroupMessage} adds the exact kind. */
     void writeTo(BinaryWriter out) {
         out.text(name.group())
                 .text(name.member())
                 .shortBytes(data.unsafeArray())
                 .i64(joinedAtMillis)
                 .i64(term)
-                .u8((left ? LEFT : 0) | (user.isEmpty() ? 0 : HAS_USER));
+                .u8((left() ? LEFT : 0) | (user.isEmpty() ? 0 : HAS_USER));
         if (!user.isEmpty()) {
             out.text(user);
         }
@@ -50,7 +70,12 @@ record GroupEntry(Name name, Bytes data, long joinedAtMillis, long term, boolean
             throw new Malformed("a member has unknown flags " + flags);
         }
         return new GroupEntry(
-                name, data, joinedAt, term, (flags & LEFT) != 0, (flags & HAS_USER) == 0 ? "" : in.text());
+                name,
+                data,
+                joinedAt,
+                term,
+                (flags & LEFT) != 0 ? Kind.FAREWELL : Kind.RENEWED,
+                (flags & HAS_USER) == 0 ? "" : in.text());
     }
 
     /** What it costs to send it. */

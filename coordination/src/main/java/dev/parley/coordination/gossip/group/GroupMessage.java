@@ -4,9 +4,14 @@ import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Malformed;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 
-/** What nodes tell each other about the members that joined through them. */
+/**
+ * What nodes tell each other about the members that joined through them. The kinds of entries and the successors are encoded last, where
+ * older releases ignore them.
+ */
 sealed interface GroupMessage {
     int ENTRIES_MAX = 65_536;
 
@@ -14,7 +19,11 @@ sealed interface GroupMessage {
     record Whole(long version, boolean first, boolean last, List<GroupEntry> entries) implements GroupMessage {}
 
     /** What version {@code version} changed; an entry that is gone stands among {@code gone}. */
-    record Change(long version, List<GroupEntry> entries, List<GroupEntry.Name> gone) implements GroupMessage {}
+    record Change(long version, List<GroupEntry> entries, List<GroupEntry.Name> gone, List<Successor> successors)
+            implements GroupMessage {}
+
+    /** A process that, as of this version, has entries for members that the sender gives up. */
+    record Successor(String node, UUID incarnation, long version) {}
 
     /** Which version there is, for those who missed it. */
     record Newest(long version) implements GroupMessage {}
@@ -30,12 +39,21 @@ sealed interface GroupMessage {
             case Whole(long version, boolean first, boolean last, List<GroupEntry> entries) -> {
                 out.u8(1).i64(version).flag(first).flag(last).i32(entries.size());
                 entries.forEach(entry -> entry.writeTo(out));
+                entries.forEach(entry -> out.u8(entry.kind().ordinal()));
             }
-            case Change(long version, List<GroupEntry> entries, List<GroupEntry.Name> gone) -> {
+            case Change(
+                    long version,
+                    List<GroupEntry> entries,
+                    List<GroupEntry.Name> gone,
+                    List<Successor> successors) -> {
                 out.u8(2).i64(version).i32(entries.size());
                 entries.forEach(entry -> entry.writeTo(out));
                 out.i32(gone.size());
                 gone.forEach(name -> out.text(name.group()).text(name.member()));
+                entries.forEach(entry -> out.u8(entry.kind().ordinal()));
+                out.i32(successors.size());
+                successors.forEach(
+                        next -> out.text(next.node()).uuid(next.incarnation()).i64(next.version()));
             }
             case Newest(long version) -> out.u8(3).i64(version);
             case Ask() -> out.u8(4);
@@ -48,16 +66,43 @@ sealed interface GroupMessage {
     static GroupMessage decode(Bytes content) {
         BinaryReader in = new BinaryReader(content);
         return switch (in.u8()) {
-            case 1 -> new Whole(in.i64(), in.flag(), in.flag(), in.list(ENTRIES_MAX, () -> GroupEntry.read(in)));
-            case 2 ->
-                new Change(
-                        in.i64(),
-                        in.list(ENTRIES_MAX, () -> GroupEntry.read(in)),
-                        in.list(ENTRIES_MAX, () -> new GroupEntry.Name(in.text(), in.text())));
+            case 1 -> new Whole(in.i64(), in.flag(), in.flag(), withKinds(entries(in), in));
+            case 2 -> change(in);
             case 3 -> new Newest(in.i64());
             case 4 -> new Ask();
             case 5 -> new Broadcast(in.text(), in.longBytes(content.size()));
             default -> throw new Malformed("unknown group message type");
         };
+    }
+
+    private static Change change(BinaryReader in) {
+        long version = in.i64();
+        List<GroupEntry> entries = entries(in);
+        List<GroupEntry.Name> gone = in.list(ENTRIES_MAX, () -> new GroupEntry.Name(in.text(), in.text()));
+        return new Change(
+                version,
+                withKinds(entries, in),
+                gone,
+                in.isAtEnd() ? List.of() : in.list(ENTRIES_MAX, () -> new Successor(in.text(), in.uuid(), in.i64())));
+    }
+
+    private static List<GroupEntry> entries(BinaryReader in) {
+        return in.list(ENTRIES_MAX, () -> GroupEntry.read(in));
+    }
+
+    private static List<GroupEntry> withKinds(List<GroupEntry> entries, BinaryReader in) {
+        if (in.isAtEnd()) {
+            return entries;
+        }
+        GroupEntry.Kind[] kinds = GroupEntry.Kind.values();
+        List<GroupEntry> exact = new ArrayList<>();
+        for (GroupEntry entry : entries) {
+            int kind = in.u8();
+            if (kind >= kinds.length) {
+                throw new Malformed("a member has the unknown kind " + kind);
+            }
+            exact.add(entry.with(entry.term(), kinds[kind]));
+        }
+        return exact;
     }
 }

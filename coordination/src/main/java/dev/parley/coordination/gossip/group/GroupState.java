@@ -1,10 +1,13 @@
 package dev.parley.coordination.gossip.group;
 
+import dev.parley.coordination.gossip.group.GroupEntry.Kind;
 import dev.parley.coordination.gossip.group.GroupEntry.Name;
+import dev.parley.coordination.gossip.group.GroupMessage.Successor;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.view.Ownership;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,18 +22,28 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * What this node says of the members that joined through it, what the others said of theirs, and what is visible of it
  * all. Pure: time comes in, events and changes come out. Not thread-safe.
+ *
+ * <p>A member that renews belongs to one node, which takes it over with a higher term. A member with connections has an entry at each of
+ * their nodes, and is visible while any of these nodes is reachable. Such an entry takes the lowest possible term, because a node of version
+ * 1.3 forgets its own connections when it sees a higher one.
+ *
+ * <p>When a member moves, a third node may hear from the old node before it hears from the new one. The old node therefore names its
+ * successors, and the third node keeps showing the member until it has caught up with them.
  */
 final class GroupState {
-    /** A member that joined here. @param joins how often through the Java API; @param endNanos of its time to live */
-    private record Own(GroupEntry entry, int joins, OptionalLong endNanos) {
+    private static final UUID NO_PROCESS = new UUID(0, 0);
+
+    /** A member that joined here. @param endNanos of its time to live */
+    private record Own(GroupEntry entry, OptionalLong endNanos) {
         boolean expires() {
-            return joins == 0 && endNanos.isPresent();
+            return entry.kind() == Kind.RENEWED && endNanos.isPresent();
         }
 
         /** Compares by difference, because a monotonic clock may overflow. */
@@ -41,12 +54,16 @@ final class GroupState {
     }
 
     private static final class Peer {
-        UUID incarnation = new UUID(0, 0);
+        UUID incarnation = NO_PROCESS;
         long version = -1;
         boolean reachable;
         Map<Name, GroupEntry> entries = new HashMap<>();
         Map<Name, GroupEntry> arriving = new HashMap<>();
+        final Map<Name, Handover> handovers = new HashMap<>();
     }
+
+    /** A withdrawn claim that still counts until the successor's version is known. */
+    private record Handover(Claim claim, long version) {}
 
     /** What a call changed: to be told to local listeners, and to the other nodes. */
     record Outcome(Map<String, List<GroupEvent>> events, Optional<GroupMessage> toPeers, boolean ask) {}
@@ -56,6 +73,9 @@ final class GroupState {
     private final SortedSet<Own> expiring = new TreeSet<>(Own::compareDeadline);
     private final Map<String, Peer> peers = new HashMap<>();
     private final SortedMap<Name, GroupMember> visible = new TreeMap<>();
+    private final NavigableMap<String, Integer> sizes = new ConcurrentSkipListMap<>();
+    private final Map<Name, Integer> connections = new HashMap<>();
+    private final Set<GroupEntry> farewells = new HashSet<>();
     private Set<GroupEntry> settledFarewells = Set.of();
     private long version;
     private int ownBytes;
@@ -67,15 +87,19 @@ final class GroupState {
     // -- what is shown ------------------------------------------------------------------------------------------------
 
     List<GroupMember> members(String group, boolean localOnly) {
-        return visible.subMap(new Name(group, ""), new Name(group + '\0', "")).values().stream()
-                .filter(member -> !localOnly || member.node().equals(self))
-                .toList();
+        Name from = new Name(group, "");
+        Name to = new Name(group + '\0', "");
+        return localOnly
+                ? own.subMap(from, to).values().stream()
+                        .filter(member -> !member.entry().left())
+                        .map(member -> new Claim(self, member.entry()).member())
+                        .toList()
+                : List.copyOf(visible.subMap(from, to).values());
     }
 
+    /** A live view, which any thread may read. */
     NavigableMap<String, Integer> sizes() {
-        NavigableMap<String, Integer> sizes = new TreeMap<>();
-        visible.keySet().forEach(name -> sizes.merge(name.group(), 1, Integer::sum));
-        return sizes;
+        return Collections.unmodifiableNavigableMap(sizes);
     }
 
     Optional<GroupMember> find(String group, String member) {
@@ -93,7 +117,7 @@ final class GroupState {
 
     /** The same once this member has joined here with that. */
     int ownBytesWith(String group, String member, String user, Bytes data) {
-        GroupEntry entry = new GroupEntry(new Name(group, member), data, 0, 0, false, user);
+        GroupEntry entry = new GroupEntry(new Name(group, member), data, 0, 0, Kind.RENEWED, user);
         return ownBytes + entry.bytes() - bytesOf(entry.name());
     }
 
@@ -110,6 +134,9 @@ final class GroupState {
         if (member.expires()) {
             expiring.add(member);
         }
+        if (member.entry().left()) {
+            farewells.add(member.entry());
+        }
     }
 
     /** @return whether it was there */
@@ -118,6 +145,9 @@ final class GroupState {
         Own removed = own.remove(name);
         if (removed != null && removed.expires()) {
             expiring.remove(removed);
+        }
+        if (removed != null && removed.entry().left()) {
+            farewells.remove(removed.entry());
         }
         return removed != null;
     }
@@ -130,23 +160,36 @@ final class GroupState {
      */
     Outcome join(String group, String member, String user, Bytes data, OptionalLong endNanos, long nowMillis) {
         Name name = new Name(group, member);
-        Own before = own.get(name);
-        boolean counted = endNanos.isEmpty();
-        if (before != null && !before.entry().left() && before.entry().term() == highestTerm(name)) {
-            String owner = ownerAfterJoin(before.entry().user(), user);
-            boolean same =
-                    before.entry().data().equals(data) && before.entry().user().equals(owner);
-            GroupEntry entry = new GroupEntry(
-                    name, data, before.entry().joinedAtMillis(), before.entry().term(), false, owner);
-            keep(new Own(entry, before.joins() + (counted ? 1 : 0), counted ? before.endNanos() : endNanos));
-            return same ? nothing() : changed(List.of(entry), List.of(), Set.of(name));
+        Optional<Own> before =
+                Optional.ofNullable(own.get(name)).filter(mine -> !mine.entry().left());
+        Optional<Long> ownTerm = before.map(mine -> mine.entry().term());
+        long term;
+        if (endNanos.isEmpty()) {
+            connections.merge(name, 1, Integer::sum);
+            term = ownTerm.orElseGet(() -> termOfConnection(name));
+        } else {
+            long highest = highestTerm(name);
+            term = highest > 0 && ownTerm.equals(Optional.of(highest)) ? highest : highest + 1;
         }
         Optional<GroupMember> there = find(group, member);
         long joinedAt = there.map(GroupMember::joinedAtMillis).orElse(nowMillis);
         String owner = ownerAfterJoin(there.map(GroupMember::user).orElse(""), user);
-        GroupEntry entry = new GroupEntry(name, data, joinedAt, highestTerm(name) + 1, false, owner);
-        keep(new Own(entry, counted ? 1 : 0, endNanos));
-        return changed(List.of(entry), List.of(), Set.of(name));
+        Kind kind = connections.containsKey(name) ? Kind.CONNECTED : Kind.RENEWED;
+        GroupEntry entry = new GroupEntry(name, data, joinedAt, term, kind, owner);
+        keep(new Own(
+                entry,
+                endNanos.isPresent() ? endNanos : before.map(Own::endNanos).orElse(endNanos)));
+        boolean isUnchanged = before.map(Own::entry).equals(Optional.of(entry));
+        return isUnchanged ? nothing() : changed(List.of(entry), List.of(), Set.of(name));
+    }
+
+    /** The lowest term at which this node outranks every claim that the member has left. */
+    private long termOfConnection(Name name) {
+        return said(name)
+                .filter(claim -> claim.entry().left())
+                .mapToLong(claim -> claim.entry().term() + (self.compareTo(claim.node()) > 0 ? 0 : 1))
+                .max()
+                .orElse(0);
     }
 
     /** A member keeps its owner. An owner that is only a name is replaced by that user's identity. */
@@ -154,28 +197,34 @@ final class GroupState {
         return owner.isEmpty() || Ownership.isSame(owner, user) ? user : owner;
     }
 
-    /** Undoes one join of the Java API; a member leaves with its last one. */
+    /** Ends one connection to this node. The member's other connections, and its time to live if it has one, still count. */
     Outcome leaveOnce(String group, String member) {
-        Own before = own.get(new Name(group, member));
-        if (before != null && before.joins() > 1) {
-            keep(new Own(before.entry(), before.joins() - 1, before.endNanos()));
+        Name name = new Name(group, member);
+        connections.computeIfPresent(name, (same, count) -> count == 1 ? null : count - 1);
+        Own before = own.get(name);
+        if (connections.containsKey(name) || before == null || before.entry().kind() != Kind.CONNECTED) {
             return nothing();
         }
-        return leave(group, member);
+        if (before.endNanos().isPresent() && before.entry().term() == highestTerm(name)) {
+            GroupEntry renewed = before.entry().with(before.entry().term() + 1, Kind.RENEWED);
+            keep(new Own(renewed, before.endNanos()));
+            return changed(List.of(renewed), List.of(), Set.of(name));
+        }
+        giveUp(name);
+        return changed(List.of(), List.of(name), Set.of(name));
     }
 
     /** Whoever it joined through. */
     Outcome leave(String group, String member) {
         Name name = new Name(group, member);
-        boolean elsewhere = peers.values().stream()
-                .map(peer -> peer.entries.get(name))
-                .anyMatch(entry -> entry != null && !entry.left());
+        boolean elsewhere = Stream.concat(said(name), handedOver(name))
+                .anyMatch(claim -> !claim.node().equals(self) && !claim.entry().left());
         if (!elsewhere) {
             boolean joinedHere = own.containsKey(name) && !own.get(name).entry().left();
             return joinedHere && giveUp(name) ? changed(List.of(), List.of(name), Set.of(name)) : nothing();
         }
-        GroupEntry gone = new GroupEntry(name, Bytes.EMPTY, 0, highestTerm(name) + 1, true, "");
-        keep(new Own(gone, 0, OptionalLong.empty()));
+        GroupEntry gone = new GroupEntry(name, Bytes.EMPTY, 0, highestTerm(name) + 1, Kind.REMOVED, "");
+        keep(new Own(gone, OptionalLong.empty()));
         return changed(List.of(gone), List.of(), Set.of(name));
     }
 
@@ -198,9 +247,8 @@ final class GroupState {
      * had given the member up, a third node could hear of the drop first, and show the member again.
      */
     Outcome dropSettledFarewells() {
-        Set<GroupEntry> settled = own.values().stream()
-                .map(Own::entry)
-                .filter(entry -> entry.left() && said(entry.name()).count() == 1)
+        Set<GroupEntry> settled = farewells.stream()
+                .filter(entry -> said(entry.name()).count() == 1)
                 .collect(Collectors.toSet());
         List<Name> dropped = settled.stream()
                 .filter(settledFarewells::contains)
@@ -213,7 +261,10 @@ final class GroupState {
     }
 
     private long highestTerm(Name name) {
-        return said(name).mapToLong(claim -> claim.entry().term()).max().orElse(0);
+        return Stream.concat(said(name), handedOver(name))
+                .mapToLong(claim -> claim.entry().term())
+                .max()
+                .orElse(0);
     }
 
     // -- what the others say ------------------------------------------------------------------------------------------
@@ -231,7 +282,7 @@ final class GroupState {
         Peer peer = peers.computeIfAbsent(node, none -> new Peer());
         return switch (message) {
             case GroupMessage.Whole whole -> whole(peer, incarnation, whole);
-            case GroupMessage.Change(long newer, var entries, var gone) -> {
+            case GroupMessage.Change(long newer, var entries, var gone, var successors) -> {
                 if (!peer.incarnation.equals(incarnation) || newer > peer.version + 1) {
                     yield ask();
                 }
@@ -239,12 +290,18 @@ final class GroupState {
                     yield nothing();
                 }
                 Set<Name> touched = new HashSet<>(gone);
-                gone.forEach(peer.entries::remove);
+                for (Name name : gone) {
+                    GroupEntry withdrawn = peer.entries.remove(name);
+                    if (withdrawn != null) {
+                        successors.forEach(successor -> handOver(new Claim(node, withdrawn), successor));
+                    }
+                }
                 entries.forEach(entry -> {
                     peer.entries.put(entry.name(), entry);
                     touched.add(entry.name());
                 });
                 peer.version = newer;
+                touched.addAll(endHandovers(peer, newer));
                 yield heard(touched);
             }
             case GroupMessage.Newest(long newest) ->
@@ -253,6 +310,34 @@ final class GroupState {
             case GroupMessage.Broadcast(String group, Bytes data) ->
                 new Outcome(Map.of(group, List.of(new GroupEvent.Message(node, data))), Optional.empty(), false);
         };
+    }
+
+    private void handOver(Claim claim, Successor successor) {
+        Peer next = peers.get(successor.node());
+        if (next != null
+                && next.reachable
+                && next.incarnation.equals(successor.incarnation())
+                && next.version < successor.version()) {
+            next.handovers.merge(
+                    claim.entry().name(),
+                    new Handover(claim, successor.version()),
+                    (first, second) -> first.version() > second.version() ? first : second);
+        }
+    }
+
+    private static Set<Name> endHandovers(Peer peer, long upToVersion) {
+        Set<Name> ended = peer.handovers.values().stream()
+                .filter(handover -> handover.version() <= upToVersion)
+                .map(handover -> handover.claim().entry().name())
+                .collect(Collectors.toCollection(HashSet::new));
+        ended.forEach(peer.handovers::remove);
+        return ended;
+    }
+
+    private static Set<Name> namesAfterEndingHandovers(Peer peer) {
+        Set<Name> names = endHandovers(peer, Long.MAX_VALUE);
+        names.addAll(peer.entries.keySet());
+        return names;
     }
 
     private Outcome whole(Peer peer, UUID incarnation, GroupMessage.Whole whole) {
@@ -266,6 +351,7 @@ final class GroupState {
         }
         Set<Name> touched = new HashSet<>(peer.entries.keySet());
         touched.addAll(peer.arriving.keySet());
+        touched.addAll(endHandovers(peer, peer.incarnation.equals(incarnation) ? whole.version() : Long.MAX_VALUE));
         peer.entries = peer.arriving;
         peer.arriving = new HashMap<>();
         peer.incarnation = incarnation;
@@ -273,36 +359,57 @@ final class GroupState {
         return heard(touched);
     }
 
+    /** Forgets the members of the node's previous process, which would otherwise reappear when the new one becomes reachable. */
+    Outcome connected(String node, UUID incarnation) {
+        Peer peer = peers.get(node);
+        if (peer == null || peer.incarnation.equals(incarnation)) {
+            return nothing();
+        }
+        Set<Name> touched = namesAfterEndingHandovers(peer);
+        peer.entries = new HashMap<>();
+        peer.incarnation = NO_PROCESS;
+        return heard(touched);
+    }
+
     Outcome reachable(String node, boolean reachable) {
         Peer peer = peers.computeIfAbsent(node, none -> new Peer());
         peer.reachable = reachable;
-        return shown(peer.entries.keySet(), Optional.empty());
+        return shown(namesAfterEndingHandovers(peer), Optional.empty());
     }
 
     /** The node is no member any more: nobody will speak for its members. */
     Outcome removed(String node) {
         Peer peer = peers.remove(node);
-        return peer == null ? nothing() : heard(peer.entries.keySet());
+        return peer == null ? nothing() : heard(namesAfterEndingHandovers(peer));
     }
 
-    /** Gives up entries that another node took over. */
+    /** Gives up entries that another node took over or removed, and contradicts a farewell to a member that is connected here. */
     private Outcome heard(Collection<Name> touched) {
         List<Name> given = new ArrayList<>();
+        List<GroupEntry> raised = new ArrayList<>();
         for (Name name : touched) {
             Own mine = own.get(name);
             if (mine == null) {
                 continue;
             }
-            boolean overtaken = said(name)
-                    .max(Claim.ORDER)
-                    .filter(claim -> !claim.node().equals(self))
-                    .isPresent();
-            if (overtaken) {
+            Claim ours = new Claim(self, mine.entry());
+            List<Kind> higher = said(name)
+                    .filter(claim -> Claim.ORDER.compare(claim, ours) > 0)
+                    .sorted(Claim.ORDER)
+                    .map(claim -> claim.entry().kind())
+                    .toList();
+            if (higher.isEmpty()) {
+                continue;
+            }
+            if (mine.entry().kind() != Kind.CONNECTED || higher.contains(Kind.REMOVED)) {
                 giveUp(name);
                 given.add(name);
+            } else if (higher.getLast() == Kind.FAREWELL) {
+                raised.add(mine.entry().with(termOfConnection(name), Kind.CONNECTED));
+                keep(new Own(raised.getLast(), OptionalLong.empty()));
             }
         }
-        return given.isEmpty() ? shown(touched, Optional.empty()) : changed(List.of(), given, touched);
+        return given.isEmpty() && raised.isEmpty() ? shown(touched, Optional.empty()) : changed(raised, given, touched);
     }
 
     // -- from what is said to what is shown ---------------------------------------------------------------------------
@@ -310,6 +417,10 @@ final class GroupState {
     private record Claim(String node, GroupEntry entry) {
         static final Comparator<Claim> ORDER =
                 Comparator.<Claim>comparingLong(claim -> claim.entry().term()).thenComparing(Claim::node);
+
+        GroupMember member() {
+            return new GroupMember(entry.name().member(), node, entry.data(), entry.joinedAtMillis(), entry.user());
+        }
     }
 
     private Stream<Claim> said(Name name) {
@@ -322,22 +433,44 @@ final class GroupState {
                                 new Claim(peer.getKey(), peer.getValue().entries.get(name))));
     }
 
+    private Stream<Claim> handedOver(Name name) {
+        return peers.values().stream()
+                .flatMap(peer -> Stream.ofNullable(peer.handovers.get(name)))
+                .map(Handover::claim);
+    }
+
     private Optional<GroupMember> winner(Name name) {
-        return said(name)
-                .filter(claim -> claim.node().equals(self) || peers.get(claim.node()).reachable)
-                .max(Claim.ORDER)
-                .filter(claim -> !claim.entry().left())
-                .map(claim -> new GroupMember(
-                        name.member(),
-                        claim.node(),
-                        claim.entry().data(),
-                        claim.entry().joinedAtMillis(),
-                        claim.entry().user()));
+        Stream<Claim> reachable =
+                said(name).filter(claim -> claim.node().equals(self) || peers.get(claim.node()).reachable);
+        boolean isAfterFarewell = false;
+        for (Claim claim : Stream.concat(reachable, handedOver(name))
+                .sorted(Claim.ORDER.reversed())
+                .toList()) {
+            Kind kind = claim.entry().kind();
+            if (kind == Kind.REMOVED) {
+                break;
+            }
+            isAfterFarewell |= kind == Kind.FAREWELL;
+            if (kind == Kind.CONNECTED || !isAfterFarewell) {
+                return Optional.of(claim.member());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private List<Successor> successors(List<Name> gone) {
+        List<Successor> successors = new ArrayList<>();
+        peers.forEach((node, peer) -> {
+            if (gone.stream().anyMatch(peer.entries::containsKey)) {
+                successors.add(new Successor(node, peer.incarnation, peer.version));
+            }
+        });
+        return successors;
     }
 
     private Outcome changed(List<GroupEntry> entries, List<Name> gone, Collection<Name> touched) {
         version++;
-        return shown(touched, Optional.of(new GroupMessage.Change(version, entries, gone)));
+        return shown(touched, Optional.of(new GroupMessage.Change(version, entries, gone, successors(gone))));
     }
 
     private Outcome shown(Collection<Name> touched, Optional<GroupMessage> toPeers) {
@@ -347,6 +480,8 @@ final class GroupState {
             Optional<GroupMember> before = Optional.ofNullable(visible.get(name));
             now.ifPresentOrElse(member -> visible.put(name, member), () -> visible.remove(name));
             if (before.isPresent() != now.isPresent()) {
+                sizes.merge(
+                        name.group(), now.isPresent() ? 1 : -1, (size, step) -> size + step == 0 ? null : size + step);
                 GroupEvent event =
                         now.<GroupEvent>map(GroupEvent.Joined::new).orElseGet(() -> new GroupEvent.Left(before.get()));
                 events.computeIfAbsent(name.group(), none -> new ArrayList<>()).add(event);

@@ -54,11 +54,11 @@ public final class Groups implements PeerService, AutoCloseable {
     private final LongSupplier epochMillis;
     private final GroupState state;
     private final PeerBarrier barrier;
-    private final Map<String, List<Consumer<GroupEvent>>> listeners = new ConcurrentHashMap<>();
+    private final Map<String, List<Consumer<List<GroupEvent>>>> listeners = new ConcurrentHashMap<>();
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile Thread keeper = Thread.currentThread();
 
-    /** One join; the member leaves when all its joins here are undone. */
+    /** One join; the member leaves when its joins at all nodes are undone. */
     public interface Membership extends AutoCloseable {
         /** Leaves. May be called twice. */
         @Override
@@ -155,11 +155,9 @@ public final class Groups implements PeerService, AutoCloseable {
 
     // -- for those who look -------------------------------------------------------------------------------------------
 
-    /** The number of members of each group that has any, by the group's name. */
+    /** A live view of the number of members of each group that has any, by the group's name. */
     public NavigableMap<String, Integer> sizes() {
-        synchronized (state) {
-            return state.sizes();
-        }
+        return state.sizes();
     }
 
     /** Members that joined through any reachable node, in the order of their names. */
@@ -188,11 +186,12 @@ public final class Groups implements PeerService, AutoCloseable {
     }
 
     /**
-     * From now on told what happens in a group, in order. The listener must not block.
+     * From now on told what happens in a group, in order. Events with one cause, such as the death of a node, come as one list,
+     * which all listeners share. The listener must not block.
      *
      * @return ends it
      */
-    public AutoCloseable listen(String group, Consumer<GroupEvent> listener) {
+    public AutoCloseable listen(String group, Consumer<List<GroupEvent>> listener) {
         synchronized (state) {
             listeners
                     .computeIfAbsent(group, none -> new CopyOnWriteArrayList<>())
@@ -213,7 +212,7 @@ public final class Groups implements PeerService, AutoCloseable {
         synchronized (state) {
             mesh.sendToAll(SERVICE, Priority.EVENTS, new GroupMessage.Broadcast(group, data).encode());
             tell(Map.of(group, List.of(new GroupEvent.Message(mesh.self().node(), data))));
-            return state.members(group, false).size();
+            return state.sizes().getOrDefault(group, 0);
         }
     }
 
@@ -235,7 +234,7 @@ public final class Groups implements PeerService, AutoCloseable {
 
     private void tell(Map<String, List<GroupEvent>> events) {
         events.forEach((group, happened) -> Optional.ofNullable(listeners.get(group))
-                .ifPresent(listening -> listening.forEach(listener -> happened.forEach(listener))));
+                .ifPresent(listening -> listening.forEach(listener -> listener.accept(happened))));
     }
 
     @Override
@@ -254,6 +253,7 @@ public final class Groups implements PeerService, AutoCloseable {
     @Override
     public void connected(PeerIdentity peer, LinkType lane) {
         if (lane == LinkType.CONTROL) {
+            settle(() -> state.connected(peer.node(), peer.incarnation()));
             sendEverything(peer.node());
         }
     }

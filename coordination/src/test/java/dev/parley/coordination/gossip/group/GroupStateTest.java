@@ -63,10 +63,12 @@ class GroupStateTest {
 
     @Test
     void messagesComeOutOfTheirCodecAsTheyWentIn() {
-        GroupEntry entry = new GroupEntry(new GroupEntry.Name("g", "m"), Bytes.utf8("{}"), 5, 6, true, "ann");
+        GroupEntry entry =
+                new GroupEntry(new GroupEntry.Name("g", "m"), Bytes.utf8("{}"), 5, 6, GroupEntry.Kind.REMOVED, "ann");
         for (GroupMessage message : List.of(
                 new GroupMessage.Whole(1, true, false, List.of(entry)),
-                new GroupMessage.Change(2, List.of(entry), List.of(entry.name())),
+                new GroupMessage.Change(
+                        2, List.of(entry), List.of(entry.name()), List.of(new GroupMessage.Successor("n2", LIFE, 7))),
                 new GroupMessage.Newest(3),
                 new GroupMessage.Ask(),
                 new GroupMessage.Broadcast("g", Bytes.utf8("x")))) {

@@ -181,7 +181,7 @@ class GroupsTest {
     void aBroadcastReachesOneGroupEverywhere() {
         List<String> heard = new CopyOnWriteArrayList<>();
         groups.forEach((node, own) -> {
-            own.listen("g", event -> heard.add(node + " " + text(event)));
+            own.listen("g", events -> events.forEach(event -> heard.add(node + " " + text(event))));
             own.listen("other", event -> heard.add(node + " other"));
         });
         groups.get("n1").join("g", "ann", Bytes.EMPTY);

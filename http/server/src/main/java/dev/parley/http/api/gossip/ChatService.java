@@ -44,7 +44,7 @@ public record ChatService(
     }
 
     /** @return ends it */
-    AutoCloseable listen(String room, Consumer<GroupEvent> listener) {
+    AutoCloseable listen(String room, Consumer<List<GroupEvent>> listener) {
         return groups.listen(presence(room), listener);
     }
 }

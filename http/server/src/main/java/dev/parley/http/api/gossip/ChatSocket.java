@@ -34,6 +34,10 @@ final class ChatSocket implements WebSocketHandler {
     private static final int FRAME_BYTES_MAX = 64 << 10;
 
     private static final int NOTES_MAX = 500;
+
+    /** All clients of a node may leave one by one and come back. */
+    private static final int PRESENCE_CHANGES_MAX = 2 * ChatService.CLIENTS_MAX;
+
     private static final long WRITE_MILLIS_MAX = 10_000;
     private static final Duration SLICE = Duration.ofMillis(250);
     /** While a message is on its way to other disks: its acknowledgement is about to be written. */
@@ -54,8 +58,11 @@ final class ChatSocket implements WebSocketHandler {
     private final String requestId;
     private final RateLimit rate;
     private final Chat.Origin origin = new Chat.Origin();
-    /** Frames that are no messages of the room: acknowledgements, errors, presence. */
+    /** Frames that are no messages of the room: acknowledgements and errors. */
     private final BlockingQueue<String> notes = new ArrayBlockingQueue<>(NOTES_MAX);
+
+    /** All clients of the room share these lists, and make their frames only as they send them. Guarded by this. */
+    private List<List<GroupEvent>> presenceChanges = new ArrayList<>();
 
     private final List<AutoCloseable> memberships = new ArrayList<>();
     private volatile WebSocketSession session;
@@ -102,12 +109,27 @@ final class ChatSocket implements WebSocketHandler {
         Thread.ofVirtual().name("chat-client").start(() -> write(follower));
     }
 
-    private void presence(GroupEvent event) {
-        switch (event) {
-            case GroupEvent.Joined(GroupMember member) -> note(presenceFrame("joined", member.member()));
-            case GroupEvent.Left(GroupMember member) -> note(presenceFrame("left", member.member()));
-            case GroupEvent.Message message -> {}
+    private void presence(List<GroupEvent> change) {
+        synchronized (this) {
+            if (presenceChanges.size() < PRESENCE_CHANGES_MAX) {
+                presenceChanges.add(change);
+                return;
+            }
         }
+        session.close(TOO_SLOW, "the client reads too slowly");
+    }
+
+    private boolean sendPresence() {
+        List<List<GroupEvent>> changes;
+        synchronized (this) {
+            changes = presenceChanges;
+            presenceChanges = new ArrayList<>();
+        }
+        return changes.stream().flatMap(List::stream).allMatch(event -> switch (event) {
+            case GroupEvent.Joined(GroupMember member) -> send(presenceFrame("joined", member.member()));
+            case GroupEvent.Left(GroupMember member) -> send(presenceFrame("left", member.member()));
+            case GroupEvent.Message message -> true;
+        });
     }
 
     private static String presenceFrame(String what, String who) {
@@ -141,6 +163,7 @@ final class ChatSocket implements WebSocketHandler {
                     position = followed.position().orElse(position);
                     served = served && (followed.own() || send(messageFrame(followed)));
                 }
+                served = served && sendPresence();
                 for (String note = notes.poll(); note != null && served; note = notes.poll()) {
                     served = send(note);
                 }
@@ -167,8 +190,8 @@ final class ChatSocket implements WebSocketHandler {
         }
     }
 
-    private Duration patience() {
-        return !notes.isEmpty() ? Duration.ZERO : posting ? SHORT_SLICE : SLICE;
+    private synchronized Duration patience() {
+        return !notes.isEmpty() || !presenceChanges.isEmpty() ? Duration.ZERO : posting ? SHORT_SLICE : SLICE;
     }
 
     private static String messageFrame(Chat.Followed followed) {

@@ -222,7 +222,7 @@ public final class GroupResource implements Resource {
     /** What happens in one group from now on. */
     final class Events implements Answer.Stream {
         private final String group;
-        private final BlockingQueue<GroupEvent> unread = new ArrayBlockingQueue<>(UNREAD_MAX);
+        private final BlockingQueue<List<GroupEvent>> unread = new ArrayBlockingQueue<>(UNREAD_MAX);
         private final AtomicBoolean lost = new AtomicBoolean();
         private final MemoryAccount memory;
         private final AutoCloseable listening;
@@ -230,8 +230,8 @@ public final class GroupResource implements Resource {
         Events(String group, MemoryAccount memory) {
             this.memory = memory;
             this.group = group;
-            this.listening = groups.listen(group, event -> {
-                if (lost.get() || !memory.take(largeBytes(event)) || !unread.offer(event)) {
+            this.listening = groups.listen(group, events -> {
+                if (lost.get() || !memory.take(largeBytes(events)) || !unread.offer(events)) {
                     lost.set(true);
                 }
             });
@@ -241,9 +241,11 @@ public final class GroupResource implements Resource {
         public void writeTo(OutputStream out) throws IOException {
             EventWriter writer = new EventWriter(out, nanos);
             while (!stopping.getAsBoolean()) {
-                for (GroupEvent event = poll(EventWriter.SLICE); event != null; event = poll(Duration.ZERO)) {
-                    write(writer, event);
-                    memory.release(largeBytes(event));
+                for (List<GroupEvent> events = poll(EventWriter.SLICE); events != null; events = poll(Duration.ZERO)) {
+                    for (GroupEvent event : events) {
+                        write(writer, event);
+                    }
+                    memory.release(largeBytes(events));
                 }
                 if (lost.get()) {
                     writer.event("lagged", "", json -> json.object().end());
@@ -256,13 +258,16 @@ public final class GroupResource implements Resource {
         }
 
         /** Small events are bounded by their number, and must not be lost because large requests fill the heap. */
-        private static int largeBytes(GroupEvent event) {
-            return event instanceof GroupEvent.Message message && message.data().size() > 256
-                    ? message.data().size()
-                    : 0;
+        private static int largeBytes(List<GroupEvent> events) {
+            return events.stream()
+                    .mapToInt(event -> event instanceof GroupEvent.Message message
+                            ? message.data().size()
+                            : 0)
+                    .filter(bytes -> bytes > 256)
+                    .sum();
         }
 
-        private GroupEvent poll(Duration patience) throws IOException {
+        private List<GroupEvent> poll(Duration patience) throws IOException {
             try {
                 return unread.poll(patience.toMillis(), TimeUnit.MILLISECONDS);
             } catch (InterruptedException interrupted) {

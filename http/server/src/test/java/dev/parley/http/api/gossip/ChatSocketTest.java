@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.parley.coordination.gossip.group.Groups;
 import dev.parley.http.server.TestServer;
+import dev.parley.store.data.Bytes;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
@@ -277,5 +279,26 @@ class ChatSocketTest {
 
     private static long admitted(RateLimit rate, long nanos) {
         return IntStream.range(0, 3).filter(each -> rate.admits(nanos)).count();
+    }
+
+    @Test
+    void aCrowdThatComesAndGoesDoesNotDisconnectAnAttentiveClient() throws InterruptedException {
+        GossipServices gossip = TestServer.gossipedAlone();
+        try (TestServer own = TestServer.start(gossip);
+                Client ann = new Client(own, "hall", "?user=ann")) {
+            ann.next("presence");
+            List<Groups.Membership> crowd = IntStream.range(0, 2_000)
+                    .mapToObj(i -> gossip.groups().join("chat room hall", "user-" + i, Bytes.EMPTY))
+                    .toList();
+            crowd.forEach(Groups.Membership::close);
+
+            for (String change : List.of("joined", "left")) {
+                for (int i = 0; i < crowd.size(); i++) {
+                    assertEquals("user-" + i, ann.next("presence").path(change).asText());
+                }
+            }
+            ann.send("still here");
+            ann.next("ack");
+        }
     }
 }
