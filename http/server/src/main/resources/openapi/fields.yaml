@@ -814,6 +814,7 @@ schemas:
     id: The id of the message
     user: The name of the sender, up to 64 characters; the default is Guest
     text: The message, up to 8,192 bytes
+    authenticated_user: The user whose credentials sent the message
     at: When the message was sent
     node: The node through which the message was sent
     sequence: The number that the sending node gave the message
@@ -849,6 +850,7 @@ schemas:
   ChatPage:
     messages: The messages, oldest first
     position: Pass this as the parameter after to continue on any node
+    gap: Present if the reader has missed messages that it can no longer get
   ChatRoom:
     messages: The number of stored messages
     dropped: The number of messages that were discarded

@@ -320,7 +320,7 @@ schemas:
   LedgerPage: {revision: integer, items: [Ledger], more: boolean, next: text or null, (filtered): boolean}
   LedgerLoaded: {restored: integer, last_sequence: integer}
   GroupMember: {(group): text, member: text, node: text, data: json, joined_at: time}
-  ChatMessage: {id: text, room: text, user: text, text: text, at: time, stamp: integer, node: text, sequence: integer, (durable_on): integer}
+  ChatMessage: {id: text, room: text, user: text, (authenticated_user): text, text: text, at: time, stamp: integer, node: text, sequence: integer, (durable_on): integer}
   GroupSize: {group: text, size: integer}
   GroupPage: {more: boolean, next: text or null, items: [GroupSize], (filtered): boolean}
   Group: {group: text, members: [GroupMember]}
@@ -332,7 +332,7 @@ schemas:
   ChannelList: {channels: [ChannelSize], (filtered): boolean}
   ChannelPage: {messages: [ChannelMessage], next: text or null, (gap): boolean}
   ChatMessageToSend: {(user): text, text: text}
-  ChatPage: {room: text, messages: [ChatMessage], more: boolean, position: text}
+  ChatPage: {room: text, messages: [ChatMessage], more: boolean, position: text, (gap): boolean}
   ChatRoom: {room: text, messages: integer, dropped: integer, last_at: time}
   ChatRoomList: {rooms: [ChatRoom], (filtered): boolean}
   ChatUser: {user: text, node: text, since: time}

@@ -13,12 +13,24 @@ public record ChatId(long stamp, Author author) implements Comparable<ChatId> {
     /** Before every message. */
     public static final ChatId LOWEST = new ChatId(0, new Author("", 0));
 
+    /** After every message. */
+    static final ChatId HIGHEST = new ChatId(Long.MAX_VALUE, new Author("\uFFFF", Long.MAX_VALUE));
+
     private static final Comparator<ChatId> ORDER =
             Comparator.comparingLong(ChatId::stamp).thenComparing(ChatId::author);
 
     @Override
     public int compareTo(ChatId other) {
         return ORDER.compare(this, other);
+    }
+
+    public boolean isAfter(ChatId other) {
+        return compareTo(other) > 0;
+    }
+
+    /** The highest id before this one. */
+    ChatId predecessor() {
+        return new ChatId(stamp, new Author(author.node(), author.incarnation() - 1));
     }
 
     void writeTo(BinaryWriter out) {

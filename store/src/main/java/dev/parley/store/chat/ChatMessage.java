@@ -12,8 +12,10 @@ import java.util.Optional;
  *
  * @param sequence of its author in this room, ascending; only the deletion of a room causes a gap
  * @param atMillis wall clock of its node, for people
+ * @param authenticatedUser the user whose credentials sent the message; empty without credentials, and below format level 21
  */
-public record ChatMessage(String room, ChatId id, long sequence, String user, String text, long atMillis) {
+public record ChatMessage(
+        String room, ChatId id, long sequence, String user, String text, long atMillis, String authenticatedUser) {
     private static final int USER_CHARS_MAX = 64;
 
     /** Of UTF-8. */
@@ -21,6 +23,11 @@ public record ChatMessage(String room, ChatId id, long sequence, String user, St
 
     /** What is kept beside the text, roughly. */
     private static final int OVERHEAD_BYTES = 200;
+
+    /** A message that was sent without credentials. */
+    public ChatMessage(String room, ChatId id, long sequence, String user, String text, long atMillis) {
+        this(room, id, sequence, user, text, atMillis, "");
+    }
 
     /** The rule that the name of a user breaks; empty when it is one. */
     public static Optional<String> ruleBrokenByUser(String user) {
@@ -51,12 +58,19 @@ public record ChatMessage(String room, ChatId id, long sequence, String user, St
 
     /** What it costs to keep it in memory, roughly. */
     public int bytes() {
-        return OVERHEAD_BYTES + 2 * (text.length() + user.length());
+        return OVERHEAD_BYTES + 2 * (text.length() + user.length() + authenticatedUser.length());
     }
 
+    /** The format has no version, so a negated sequence number announces the authenticated user. */
     public void writeTo(BinaryWriter out) {
         id.writeTo(out.text(room));
-        out.i64(sequence).text(user).text(text).i64(atMillis);
+        out.i64(authenticatedUser.isEmpty() ? sequence : -sequence)
+                .text(user)
+                .text(text)
+                .i64(atMillis);
+        if (!authenticatedUser.isEmpty()) {
+            out.text(authenticatedUser);
+        }
     }
 
     public Bytes encode() {
@@ -67,7 +81,11 @@ public record ChatMessage(String room, ChatId id, long sequence, String user, St
 
     /** @throws Malformed when it is none */
     public static ChatMessage read(BinaryReader in) {
-        ChatMessage message = new ChatMessage(in.text(), ChatId.read(in), in.i64(), in.text(), in.text(), in.i64());
+        String room = in.text();
+        ChatId id = ChatId.read(in);
+        long sequence = in.i64();
+        ChatMessage message = new ChatMessage(
+                room, id, Math.abs(sequence), in.text(), in.text(), in.i64(), sequence < 0 ? in.text() : "");
         if (message.id.stamp() <= 0 || message.sequence <= 0) {
             throw new Malformed("a message number must be at least 1");
         }

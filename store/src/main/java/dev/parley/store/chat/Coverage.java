@@ -47,15 +47,22 @@ public final class Coverage {
         });
     }
 
-    /** How many messages are covered here and by neither of the others. */
-    public long countBeyond(Coverage one, Coverage other) {
-        NumberRanges none = new NumberRanges();
-        return numbers.entrySet().stream()
-                .mapToLong(mine -> mine.getValue()
-                        .countBeyond(
-                                one.numbers.getOrDefault(mine.getKey(), none),
-                                other.numbers.getOrDefault(mine.getKey(), none)))
-                .sum();
+    /** The messages that the other coverage lacks. */
+    public Coverage minus(Coverage other) {
+        var rest = new Coverage();
+        var none = new NumberRanges();
+        numbers.forEach((author, ranges) -> {
+            NumberRanges left = ranges.minus(other.numbers.getOrDefault(author, none));
+            if (left.count() > 0) {
+                rest.numbers.put(author, left);
+            }
+        });
+        return rest;
+    }
+
+    /** The number of messages. */
+    public long size() {
+        return numbers.values().stream().mapToLong(NumberRanges::size).sum();
     }
 
     private NumberRanges of(Author author) {

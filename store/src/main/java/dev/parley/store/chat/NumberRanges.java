@@ -2,6 +2,7 @@ package dev.parley.store.chat;
 
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
@@ -84,26 +85,32 @@ public final class NumberRanges {
         });
     }
 
-    /** How many numbers are in here and in neither of the others. */
-    public long countBeyond(NumberRanges one, NumberRanges other) {
-        NumberRanges known = new NumberRanges(one);
-        known.addAll(other);
-        long count = 0;
-        for (Map.Entry<Long, Long> range : lastByFirst.entrySet()) {
-            count += range.getValue() - range.getKey() + 1 - known.countWithin(range.getKey(), range.getValue());
-        }
-        return count;
+    /** The numbers that the other set lacks. */
+    NumberRanges minus(NumberRanges other) {
+        var rest = new NumberRanges();
+        lastByFirst.forEach((first, last) -> {
+            long next = first;
+            long from = Objects.requireNonNullElse(other.lastByFirst.floorKey(first), first);
+            for (Map.Entry<Long, Long> cut :
+                    other.lastByFirst.subMap(from, true, last, true).entrySet()) {
+                rest.add(next, cut.getKey() - 1);
+                if (cut.getValue() >= last) {
+                    return;
+                }
+                next = Math.max(next, cut.getValue() + 1);
+            }
+            rest.add(next, last);
+        });
+        return rest;
     }
 
-    private long countWithin(long first, long last) {
-        long count = 0;
-        Map.Entry<Long, Long> before = lastByFirst.floorEntry(first);
-        long from = before == null ? first : before.getKey();
-        for (Map.Entry<Long, Long> range :
-                lastByFirst.subMap(from, true, last, true).entrySet()) {
-            count += Math.max(0, Math.min(last, range.getValue()) - Math.max(first, range.getKey()) + 1);
+    /** How many numbers the set contains. */
+    long size() {
+        long size = 0;
+        for (Map.Entry<Long, Long> range : lastByFirst.entrySet()) {
+            size += range.getValue() - range.getKey() + 1;
         }
-        return count;
+        return size;
     }
 
     public int count() {

@@ -3,29 +3,32 @@ package dev.parley.store.chat;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.Predicate;
 
 /** Reads the history of a room as it was at one moment. Pure, but for where the messages lie. Not thread-safe. */
 public final class RoomPages {
-    /** Behind every message. */
-    private static final ChatId HIGHEST = new ChatId(Long.MAX_VALUE, new Author("\uFFFF", Long.MAX_VALUE));
-
     private final Messages messages;
     private final RoomState.Held held;
+    private final ReadPosition end;
 
-    RoomPages(Messages messages, RoomState.Held held) {
+    RoomPages(Messages messages, RoomState.Held held, ReadPosition end) {
         this.messages = messages;
         this.held = held;
+        this.end = end;
     }
 
-    /** What was there at that moment. */
-    public Coverage coverage() {
-        return new Coverage(held.coverage());
+    /** The position after all messages. */
+    public ReadPosition end() {
+        return end;
+    }
+
+    /** Whether the room has dropped a message that follows the id. */
+    public boolean hasDroppedAfter(ChatId id) {
+        return held.floor().isAfter(id);
     }
 
     /** The newest, oldest first. */
     public List<ChatMessage> last(int limit) {
-        return before(HIGHEST, limit);
+        return before(ChatId.HIGHEST, limit);
     }
 
     /** The newest of those before a stamp, oldest first. */
@@ -36,71 +39,80 @@ public final class RoomPages {
         return found;
     }
 
-    /** The oldest of those behind a stamp, oldest first. */
-    public List<ChatMessage> after(ChatId id, int limit) {
-        List<ChatMessage> found = new ArrayList<>();
-        messages.ascending(id, message -> found.size() < limit && found.add(message));
-        return found;
+    /** Adds the messages after an id, oldest first. */
+    public void after(ChatId id, MessageBatch batch) {
+        messages.ascending(id, batch::offer);
     }
 
-    /** Messages that somebody with this coverage lacks, oldest first. */
-    public List<ChatMessage> missing(Coverage theirs, int limit) {
-        long lacking = held.coverage().countBeyond(theirs, held.forgotten());
-        List<ChatMessage> found = new ArrayList<>();
-        if (lacking == 0) {
-            return found;
-        }
-        if (lacking > limit) {
-            messages.ascending(
-                    startOfMissing(theirs),
-                    message -> found.size() < limit && (theirs.contains(message) || found.add(message)));
-            return found;
-        }
-        // Mostly they are the newest ones: who looks from that end need not look at all.
-        messages.descending(
-                HIGHEST, message -> found.size() < lacking && (theirs.contains(message) || found.add(message)));
-        Collections.reverse(found);
-        return found;
+    /** Adds the messages after an id that a node with this coverage lacks, oldest first. */
+    public void missing(Coverage theirs, ChatId after, MessageBatch batch) {
+        collect(held.coverage(), held.floor(), theirs, after, batch);
     }
 
-    /** Returns an id before all missing messages. A coverage has no stamps to seek to, so this searches from the end if that is likely to be nearer. */
-    private ChatId startOfMissing(Coverage theirs) {
-        long[] lacking = {held.coverage().countBeyond(theirs, held.forgotten())};
-        long kept = held.coverage().countBeyond(new Coverage(), held.forgotten());
-        ChatId[] start = {held.floor()};
-        if (lacking[0] < kept / 2) {
-            messages.descending(HIGHEST, message -> {
-                if (lacking[0] == 0) {
-                    start[0] = message.id();
-                    return false;
-                }
-                lacking[0] -= theirs.contains(message) ? 0 : 1;
-                return true;
-            });
-        }
-        return start[0];
-    }
+    /**
+     * @param from the position before the messages of the batch
+     * @param to the position after them
+     * @param gap whether the reader has missed messages that it can no longer get
+     */
+    public record Progress(ReadPosition from, ReadPosition to, boolean gap) {}
 
-    /** How many of the messages that {@link #after} returns fit into the given size. */
-    public int countAfter(ChatId id, long bytesMax) {
-        return count(id, message -> true, bytesMax);
-    }
-
-    /** How many of the messages that {@link #missing} returns fit into the given size. */
-    public int countMissing(Coverage theirs, long bytesMax) {
-        return count(startOfMissing(theirs), message -> !theirs.contains(message), bytesMax);
-    }
-
-    private int count(ChatId after, Predicate<ChatMessage> wanted, long bytesMax) {
-        long[] bytes = {0};
-        int[] count = {0};
-        messages.ascending(after, message -> {
-            if (wanted.test(message)) {
-                bytes[0] += message.bytes();
-                count[0] += bytes[0] <= bytesMax ? 1 : 0;
+    /** Fills an empty batch with the oldest messages that a reader has not read. */
+    public Progress unread(ReadPosition position, MessageBatch batch) {
+        ReadPosition from = position.afterDropped(held, end);
+        if (!position.isCompact()) {
+            missing(position.listed(), ChatId.LOWEST, batch);
+        } else {
+            if (end.upTo().isAfter(from.upTo())) {
+                messages.ascending(
+                        from.upTo(),
+                        message ->
+                                !message.id().isAfter(end.upTo()) && (from.contains(message) || batch.offer(message)));
             }
-            return bytes[0] <= bytesMax;
+            collect(end.listed(), end.upTo(), from.listed(), from.upTo(), batch);
+        }
+        ReadPosition read = from.after(batch.messages(), end.upTo());
+        ReadPosition to = batch.hasMore() ? read : read.atEnd(held.coverage(), end);
+        // A deletion leaves the reader's count too high, so the count alone could hide a later expiry.
+        boolean hasExpired = hasDroppedAfter(position.upTo()) && held.floor().stamp() > position.listedStampMax();
+        return new Progress(
+                from,
+                to,
+                hasExpired || to.count() > position.count() + batch.messages().size());
+    }
+
+    /**
+     * Searches the newest part of the room for the messages after an id that a coverage lacks.
+     *
+     * @param part contains all messages after {@code partStart}
+     */
+    private void collect(Coverage part, ChatId partStart, Coverage theirs, ChatId after, MessageBatch batch) {
+        Coverage kept = part.minus(held.forgotten());
+        long[] lacking = {kept.minus(theirs).size()};
+        if (lacking[0] == 0 || batch.hasMore()) {
+            return;
+        }
+        // A coverage has no stamps to seek to, so the search begins at the end if the end is likely to be nearer.
+        ChatId start = after.isAfter(partStart)
+                ? after
+                : lacking[0] < kept.size() / 2 ? startOfLast(lacking[0], theirs, partStart) : partStart;
+        messages.ascending(start, message -> theirs.contains(message) || batch.offer(message) && --lacking[0] > 0);
+    }
+
+    /** Returns the id before the last {@code count} messages that the coverage lacks, or {@code lowest} if that is later. */
+    private ChatId startOfLast(long count, Coverage theirs, ChatId lowest) {
+        long[] left = {count};
+        ChatId[] start = {lowest};
+        messages.descending(ChatId.HIGHEST, message -> {
+            if (!message.id().isAfter(lowest)) {
+                return false;
+            }
+            if (left[0] == 0) {
+                start[0] = message.id();
+                return false;
+            }
+            left[0] -= theirs.contains(message) ? 0 : 1;
+            return true;
         });
-        return count[0];
+        return start[0];
     }
 }

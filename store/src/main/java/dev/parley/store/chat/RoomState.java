@@ -23,6 +23,9 @@ public final class RoomState {
     private long dropped;
     private long lastAtMillis;
 
+    /** The position after all messages, once a part of the room has settled. Its count is not maintained. */
+    private Optional<ReadPosition> compactEnd = Optional.empty();
+
     /** A room without messages. */
     public RoomState(Messages messages) {
         this(messages, new Coverage(), new Coverage());
@@ -74,6 +77,7 @@ public final class RoomState {
         if (!coverage.add(message)) {
             return false;
         }
+        compactEnd = compactEnd.map(end -> end.after(List.of(message), ChatId.LOWEST));
         if (message.id().compareTo(floor) <= 0) {
             forgotten.add(message);
             dropped++;
@@ -83,6 +87,36 @@ public final class RoomState {
         count++;
         bytes += message.bytes();
         lastAtMillis = Math.max(lastAtMillis, message.atMillis());
+        return true;
+    }
+
+    /**
+     * Lets positions stop listing the messages up to a stamp. Only from format level 21 on.
+     *
+     * @param stable as in {@link #retain}
+     * @return whether anything changed
+     */
+    public boolean settle(long stable) {
+        if (compactEnd.filter(end -> end.listed().size() == 0).isPresent()) {
+            return false;
+        }
+        ChatId before = compactEnd.map(ReadPosition::upTo).orElse(ChatId.LOWEST);
+        ChatId[] upTo = {floor};
+        messages.descending(new ChatId(stable, ChatId.HIGHEST.author()), message -> {
+            upTo[0] = message.id();
+            return false;
+        });
+        if (!upTo[0].isAfter(before) || upTo[0].stamp() > stable) {
+            return false;
+        }
+        var later = new Coverage();
+        long[] stampMax = {0};
+        messages.ascending(upTo[0], message -> {
+            later.add(message);
+            stampMax[0] = message.id().stamp();
+            return true;
+        });
+        compactEnd = Optional.of(new ReadPosition(upTo[0], later, stampMax[0], 0));
         return true;
     }
 
@@ -124,6 +158,7 @@ public final class RoomState {
         } while (page.size() == RoomRetention.STEP_MAX);
         coverage.remove(erasure);
         forgotten.remove(erasure);
+        compactEnd = Optional.empty();
         if (isBlank()) {
             floor = ChatId.LOWEST;
             dropped = 0;
@@ -212,6 +247,23 @@ public final class RoomState {
         return Bytes.wrap(Sha256.begin().digest(out.toBytes().unsafeArray()));
     }
 
+    /** The position after all messages. */
+    public ReadPosition end() {
+        return compactEnd
+                .map(end -> new ReadPosition(end.upTo(), end.listed(), end.listedStampMax(), coverage.size()))
+                .orElseGet(() -> ReadPosition.of(coverage()));
+    }
+
+    /** See {@link ReadPosition#atEnd}. */
+    public ReadPosition endFor(ReadPosition reader) {
+        return reader.atEnd(coverage, end());
+    }
+
+    /** The messages of another coverage that this node has never had. */
+    public Coverage lacking(Coverage theirs) {
+        return theirs.minus(coverage);
+    }
+
     /** A copy. */
     public Coverage coverage() {
         return new Coverage(coverage);
@@ -247,7 +299,7 @@ public final class RoomState {
 
     /** For reading while this changes. @param frozen the messages as they are now */
     public RoomPages pages(Messages frozen) {
-        return new RoomPages(frozen, held());
+        return new RoomPages(frozen, held(), end());
     }
 
     // -- keeping --------------------------------------------------------------------------------------------------
@@ -256,7 +308,9 @@ public final class RoomState {
     public Bytes encode() {
         BinaryWriter out = new BinaryWriter(256);
         held().writeTo(out);
-        return out.i64(count).i64(bytes).i64(dropped).i64(lastAtMillis).toBytes();
+        out.i64(count).i64(bytes).i64(dropped).i64(lastAtMillis);
+        compactEnd.ifPresent(end -> end.writeTo(out));
+        return out.toBytes();
     }
 
     /** @throws dev.parley.store.data.Malformed when it is none */
@@ -269,6 +323,7 @@ public final class RoomState {
         state.bytes = in.i64();
         state.dropped = in.i64();
         state.lastAtMillis = in.i64();
+        state.compactEnd = in.isAtEnd() ? Optional.empty() : Optional.of(ReadPosition.read(in));
         return state;
     }
 }

@@ -160,8 +160,9 @@ class ChatHistoryTest {
                 assertEquals(inOrder.subList(50, 60), pages.last(10), "a page is of one moment");
                 assertEquals(
                         inOrder.subList(20, 30), pages.before(inOrder.get(30).id(), 10));
-                assertEquals(
-                        inOrder.subList(31, 36), pages.after(inOrder.get(30).id(), 5));
+                var batch = new MessageBatch(5, Long.MAX_VALUE);
+                pages.after(inOrder.get(30).id(), batch);
+                assertEquals(inOrder.subList(31, 36), batch.messages());
             }
             assertEquals(inOrder.subList(41, 60), shown(history));
         }

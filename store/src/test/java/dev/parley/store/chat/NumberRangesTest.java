@@ -45,8 +45,8 @@ class NumberRangesTest {
                 plain.stream()
                         .filter(number -> !some.contains(number) && !others.contains(number))
                         .count(),
-                ranges.countBeyond(some, others));
-        assertEquals(some.countBeyond(ranges, new NumberRanges()) == 0, ranges.containsAll(some));
+                ranges.minus(some).minus(others).size());
+        assertEquals(some.minus(ranges).size() == 0, ranges.containsAll(some));
         NumberRanges joined = new NumberRanges();
         joined.addAll(ranges);
         assertEquals(ranges, joined);

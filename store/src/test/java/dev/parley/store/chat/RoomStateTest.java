@@ -23,6 +23,12 @@ class RoomStateTest {
         }
     }
 
+    static List<ChatMessage> missing(RoomPages pages, Coverage theirs, int limit) {
+        var batch = new MessageBatch(limit, Long.MAX_VALUE);
+        pages.missing(theirs, ChatId.LOWEST, batch);
+        return batch.messages();
+    }
+
     @RepeatedTest(200)
     @DisplayName("merging is commutative, associative and idempotent")
     void mergingIsCommutativeAssociativeAndIdempotent(RepetitionInfo repetition) {
@@ -69,14 +75,14 @@ class RoomStateTest {
         for (int limit : List.of(1, 5, lacking.size(), lacking.size() + 1, 1_000)) {
             assertEquals(
                     lacking.subList(0, Math.min(limit, lacking.size())),
-                    whole.pages().missing(theirs, limit),
+                    missing(whole.pages(), theirs, limit),
                     "oldest first, at most " + limit);
         }
-        assertEquals(whole.state.coversAll(theirs), theirs.countBeyond(whole.state.coverage(), new Coverage()) == 0);
+        assertEquals(whole.state.coversAll(theirs), whole.state.lacking(theirs).size() == 0);
         assertTrue(lacking.stream().allMatch(part.state::add), "nothing is sent that is there");
         part.merge(whole);
         assertTrue(part.state.coversAll(whole.state.coverage()));
-        assertEquals(List.of(), whole.pages().missing(part.state.coverage(), 1_000));
+        assertEquals(List.of(), missing(whole.pages(), part.state.coverage(), 1_000));
     }
 
     @Test
@@ -143,14 +149,34 @@ class RoomStateTest {
     }
 
     @Test
+    void pagingThroughASettledRoomReadsEachMessageAboutOnceEvenAfterARestart() {
+        Held room = Histories.of(Histories.random(new Random(4), 2_000));
+        room.state.settle(room.all().get(1_950).id().stamp());
+        RoomPages pages = RoomState.decode(room.state.encode(), room.messages).pages(room.messages);
+
+        List<ChatMessage> read = new ArrayList<>();
+        ReadPosition position = ReadPosition.of(new Coverage());
+        for (int page = 0; page < 40; page++) {
+            var batch = new MessageBatch(50, Long.MAX_VALUE);
+            position = pages.unread(position, batch).to();
+            read.addAll(batch.messages());
+        }
+
+        assertEquals(room.all(), read);
+        assertTrue(room.messages.visited() < 2_500, room.messages.visited() + " messages were visited");
+    }
+
+    @Test
     void aPageIsReadFromEitherEnd() {
         Held room = Histories.of(Histories.random(new Random(4), 40));
         List<ChatMessage> all = room.all();
         RoomPages pages = room.pages();
         assertEquals(all.subList(30, 40), pages.last(10));
         assertEquals(all.subList(20, 30), pages.before(all.get(30).id(), 10));
-        assertEquals(all.subList(31, 36), pages.after(all.get(30).id(), 5));
-        assertEquals(all.subList(0, 3), pages.missing(new Coverage(), 3));
+        var batch = new MessageBatch(5, Long.MAX_VALUE);
+        pages.after(all.get(30).id(), batch);
+        assertEquals(all.subList(31, 36), batch.messages());
+        assertEquals(all.subList(0, 3), missing(pages, new Coverage(), 3));
     }
 
     @RepeatedTest(10)
@@ -164,8 +190,8 @@ class RoomStateTest {
         Coverage seen = new Coverage();
         room.all().stream().filter(message -> !unread.contains(message)).forEach(seen::add);
 
-        assertEquals(unread.subList(0, 10), room.pages().missing(seen, 10));
-        assertEquals(unread.size(), room.pages().countMissing(seen, Long.MAX_VALUE));
+        assertEquals(unread.subList(0, 10), missing(room.pages(), seen, 10));
+        assertEquals(unread, missing(room.pages(), seen, 2_000));
         assertTrue(room.messages.visited() < 400, room.messages.visited() + " messages were visited");
     }
 }

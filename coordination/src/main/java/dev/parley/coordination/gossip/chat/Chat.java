@@ -40,6 +40,7 @@ public final class Chat implements AutoCloseable {
     private static final Duration RETAIN_EVERY = Duration.ofSeconds(1);
 
     private final Mesh mesh;
+    private final ClusterKnowledge cluster;
     private final Author self;
     private final LongSupplier nanos;
     private final LongSupplier epochMillis;
@@ -55,12 +56,20 @@ public final class Chat implements AutoCloseable {
     private final MemoryAccount catchUpMemory = MemoryAccount.limitedTo(MemoryBudget.CHAT_CATCH_UP.bytes());
     private final AtomicBoolean closed = new AtomicBoolean();
     private long retainAtNanos;
+    private long settleAtNanos;
 
     /** New rooms number this node's messages from here on, so that a position in a deleted room covers none of them. */
     private long lastErased;
 
-    private Chat(Mesh mesh, ChatHistory history, ChatConfig config, LongSupplier nanos, LongSupplier epochMillis) {
+    private Chat(
+            Mesh mesh,
+            ClusterKnowledge cluster,
+            ChatHistory history,
+            ChatConfig config,
+            LongSupplier nanos,
+            LongSupplier epochMillis) {
         this.mesh = mesh;
+        this.cluster = cluster;
         this.self = new Author(mesh.self().node(), mesh.self().incarnation().getMostSignificantBits());
         this.nanos = nanos;
         this.epochMillis = epochMillis;
@@ -72,7 +81,8 @@ public final class Chat implements AutoCloseable {
         this.writer = new HistoryWriter(history, clock, this::maintain);
         this.deletions =
                 new Deletions(mesh, DELETIONS_SERVICE, CountedLimit.ROOM_DELETIONS, new Eraser(history), nanos);
-        this.links = new ChatReplication(mesh, self, clock, time, rooms, writer, deletions);
+        this.links = new ChatReplication(mesh, cluster, self, clock, time, rooms, writer, deletions);
+        this.settleAtNanos = nanos.getAsLong() + RETAIN_EVERY.toNanos();
         this.retainAtNanos = nanos.getAsLong() + config.patience().toNanos();
     }
 
@@ -84,14 +94,19 @@ public final class Chat implements AutoCloseable {
      * @throws java.io.UncheckedIOException when the disk fails; dev.parley.store.replica.StoreFailure likewise
      */
     public static Chat open(Mesh mesh, Path directory, LongSupplier nanos, LongSupplier epochMillis) {
-        return open(mesh, directory, ChatConfig.DEFAULT, nanos, epochMillis);
+        return open(mesh, ClusterKnowledge.STATIC, directory, ChatConfig.DEFAULT, nanos, epochMillis);
     }
 
     /** As the other one. */
     public static Chat open(
-            Mesh mesh, Path directory, ChatConfig config, LongSupplier nanos, LongSupplier epochMillis) {
+            Mesh mesh,
+            ClusterKnowledge cluster,
+            Path directory,
+            ChatConfig config,
+            LongSupplier nanos,
+            LongSupplier epochMillis) {
         ChatHistory history = ChatHistory.open(directory, config.tables(), mesh.self()::incarnation);
-        Chat chat = new Chat(mesh, history, config, nanos, epochMillis);
+        Chat chat = new Chat(mesh, cluster, history, config, nanos, epochMillis);
         for (Erasure erasure : history.erasures()) {
             chat.rooms.erase(erasure);
             chat.deletions.resume(erasure);
@@ -110,6 +125,11 @@ public final class Chat implements AutoCloseable {
     /** The owner of the history does it. */
     private void maintain() {
         long now = nanos.getAsLong();
+        if (now - settleAtNanos >= 0 && cluster.hasLastingFormats()) {
+            settleAtNanos = now + RETAIN_EVERY.toNanos();
+            long stable = links.stable();
+            rooms.forEach((name, room) -> room.settle(stable));
+        }
         if (now - retainAtNanos >= 0) {
             retainAtNanos = now + RETAIN_EVERY.toNanos();
             rooms.retain(retention, time.millis(), links.stable());
@@ -130,8 +150,19 @@ public final class Chat implements AutoCloseable {
         MAJORITY
     }
 
-    /** Identifies a client, so that it can recognize its own messages. Recent messages retain their origin, so it refers to nothing. */
-    public static final class Origin {}
+    /** Identifies a client, so that it can recognize its own messages. Recent messages retain their origin, so it holds only a name. */
+    public static final class Origin {
+        private final String authenticatedUser;
+
+        /** A client without credentials. */
+        public Origin() {
+            this("");
+        }
+
+        public Origin(String authenticatedUser) {
+            this.authenticatedUser = authenticatedUser;
+        }
+    }
 
     /** What became of a message. */
     public sealed interface Result {
@@ -186,7 +217,7 @@ public final class Chat implements AutoCloseable {
         return switch (acks) {
             case LOCAL -> 1;
             case ONE_PEER -> mesh.reachable().isEmpty() ? 1 : 2;
-            case MAJORITY -> (mesh.peers().size() + 1) / 2 + 1;
+            case MAJORITY -> cluster.knowsMembers() ? (mesh.peers().size() + 1) / 2 + 1 : Integer.MAX_VALUE;
         };
     }
 
@@ -198,9 +229,11 @@ public final class Chat implements AutoCloseable {
     private Optional<Pending> write(String name, String user, String text, Origin origin) {
         // A message dated by a clock that is far behind would expire at once.
         long atMillis = Math.max(epochMillis.getAsLong(), time.millis());
+        String authenticatedUser = cluster.hasLastingFormats() ? origin.authenticatedUser : "";
         synchronized (clock) {
             long sequence = sequences.getOrDefault(name, lastErased) + 1;
-            ChatMessage message = new ChatMessage(name, new ChatId(clock.tick(), self), sequence, user, text, atMillis);
+            ChatMessage message = new ChatMessage(
+                    name, new ChatId(clock.tick(), self), sequence, user, text, atMillis, authenticatedUser);
             Pending pending = links.expect(message);
             if (!writer.offer(new HistoryWriter.Work(List.of(message), () -> durable(pending, origin)))) {
                 links.expectNoMore(pending);
@@ -294,26 +327,19 @@ public final class Chat implements AutoCloseable {
      * Messages, oldest first.
      *
      * @param more whether there are others
+     * @param gap as in {@link CatchUp}
      * @param position of who has read these and what was before them
      */
-    public record Page(List<ChatMessage> messages, boolean more, String position) {}
+    public record Page(List<ChatMessage> messages, boolean more, boolean gap, String position) {}
 
     public Page read(String room, Reading reading, int limit) {
         return rooms.roomToRead(room).page(reading, limit);
     }
 
-    /**
-     * How somebody begins to follow.
-     *
-     * @param incomplete whether there is more than was given: come again from the position
-     * @param cursor from where on to await
-     */
-    public record Start(List<ChatMessage> messages, boolean incomplete, String position, long cursor) {}
-
     /** Reads a room from a point in its history on: nothing is missing and nothing comes twice between the two. One thread. */
     public interface Follower {
         /** What the client gets first. Its messages count against {@code MemoryBudget.CHAT_CATCH_UP} until they are released. */
-        Start start();
+        CatchUp start();
 
         /** Frees the messages of {@link #start}. Must be called once they are sent, or cannot be sent. May be called twice. */
         void releaseStart();
@@ -322,8 +348,8 @@ public final class Chat implements AutoCloseable {
         Optional<List<Followed>> await(Duration patience) throws InterruptedException;
     }
 
-    /** @param own whether the follower itself posted it; @param position empty when it is as before */
-    public record Followed(ChatMessage message, boolean own, Optional<String> position) {}
+    /** @param own whether the follower itself posted it */
+    public record Followed(ChatMessage message, boolean own, String position) {}
 
     /** @param origin as in {@link #post} */
     public Follower follow(String name, Optional<ChatPosition> after, int lastMax, int missedMax, Origin origin) {

@@ -1,6 +1,7 @@
 package dev.parley.coordination.gossip.chat;
 
 import dev.parley.store.chat.ChatMessage;
+import dev.parley.store.chat.Coverage;
 import dev.parley.store.chat.RoomState;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
@@ -44,6 +45,10 @@ sealed interface ChatGossip {
     record Have(long clock, String after, String upTo, SortedMap<String, RoomState.Held> rooms) implements ChatGossip {
         boolean isAbout(String room) {
             return room.compareTo(after) > 0 && (upTo.isEmpty() || room.compareTo(upTo) <= 0);
+        }
+
+        Coverage coverageOf(String room) {
+            return rooms.getOrDefault(room, RoomState.Held.nothing()).coverage();
         }
 
         boolean isAboutAll() {

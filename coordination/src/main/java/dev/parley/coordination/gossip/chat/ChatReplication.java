@@ -16,15 +16,12 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Claimant;
 import dev.parley.store.merkle.Sha256;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -45,17 +42,12 @@ import org.slf4j.LoggerFactory;
  */
 final class ChatReplication implements PeerService {
     private static final Logger LOG = LoggerFactory.getLogger(ChatReplication.class);
-    private static final int BATCH_MESSAGES_MAX = 500;
-    private static final int BATCH_BYTES_MAX = 256 << 10;
-    private static final int BATCHES_MAX = 8;
-    /** A message between nodes has at most 2 MiB. */
-    private static final int HAVE_BYTES = 1_500_000;
-
     private static final Duration COMPARE_EVERY = Duration.ofMillis(500);
     private static final int ROUNDS_PER_IDLE_COMPARISON = 6;
     private static final Duration FIRST_DIGEST_TIMEOUT = Duration.ofSeconds(3);
 
     private final Mesh mesh;
+    private final ClusterKnowledge cluster;
     private final Author self;
     private final ChatClock clock;
     private final MajorityTime time;
@@ -63,6 +55,8 @@ final class ChatReplication implements PeerService {
     private final HistoryWriter writer;
     private final Deletions deletions;
     private final Map<ChatGossip.Kept, Pending> pending = new ConcurrentHashMap<>();
+    private final Map<String, PeerRepair> repairs = new ConcurrentHashMap<>();
+    private final AtomicBoolean sawDifference = new AtomicBoolean();
     private final Stability stability = new Stability();
     private final Map<String, UUID> incarnations = new HashMap<>();
     private final CountDownLatch firstDigest = new CountDownLatch(1);
@@ -113,6 +107,7 @@ final class ChatReplication implements PeerService {
 
     ChatReplication(
             Mesh mesh,
+            ClusterKnowledge cluster,
             Author self,
             ChatClock clock,
             MajorityTime time,
@@ -120,6 +115,7 @@ final class ChatReplication implements PeerService {
             HistoryWriter writer,
             Deletions deletions) {
         this.mesh = mesh;
+        this.cluster = cluster;
         this.self = self;
         this.clock = clock;
         this.time = time;
@@ -136,6 +132,9 @@ final class ChatReplication implements PeerService {
 
     /** Up to which stamp every member has every message. */
     long stable() {
+        if (!cluster.knowsMembers()) {
+            return 0;
+        }
         long promised = clock.promised();
         synchronized (stability) {
             return stability.everywhere(mesh.peers(), promised);
@@ -149,7 +148,7 @@ final class ChatReplication implements PeerService {
      * lie in the part of a room that has been dropped.
      */
     void awaitClock(Duration timeout) {
-        if (clock.isSet() || mesh.peers().isEmpty()) {
+        if (clock.isSet() || cluster.knowsMembers() && mesh.peers().isEmpty()) {
             return;
         }
         try {
@@ -196,7 +195,7 @@ final class ChatReplication implements PeerService {
             case ChatGossip.Digest digest -> compareWith(from, digest);
             case ChatGossip.Have have -> {
                 learn(from, have);
-                sendMissing(from.node(), have);
+                repairOf(from).sendMissing(have);
             }
         }
     }
@@ -207,8 +206,11 @@ final class ChatReplication implements PeerService {
                 .filter(message -> !isHeld(message) && rooms.admit(message.room(), Claimant.NODE))
                 .toList();
         Runnable durable = () -> {
-            fresh.stream().filter(message -> !isDeleted(message)).forEach(message -> rooms.roomToChange(message.room())
-                    .arrive(message, Optional.empty()));
+            boolean hasAdvanced = false;
+            for (ChatMessage message : fresh) {
+                hasAdvanced |= !isDeleted(message)
+                        && rooms.roomToChange(message.room()).arrive(message, Optional.empty());
+            }
             if (live) {
                 List<ChatGossip.Kept> kept = wanted.stream()
                         .filter(this::isHeld)
@@ -216,8 +218,9 @@ final class ChatReplication implements PeerService {
                         .toList();
                 mesh.send(from.node(), Chat.SERVICE, Priority.CHAT, new ChatGossip.Acknowledged(kept).encode());
             }
-            if (more) {
-                sendHave(from.node());
+            // All peers answer an inventory with the same batch, and the copy continues with the fastest one.
+            if (more && hasAdvanced) {
+                repairOf(from).requestMore(messages.getLast().room());
             }
         };
         writer.offer(new HistoryWriter.Work(fresh, durable)); // what is not taken now is compared and sent again
@@ -281,8 +284,13 @@ final class ChatReplication implements PeerService {
             }
         }
         if (!equal) {
-            sendHave(from.node());
+            sawDifference.set(true);
+            repairOf(from).sendInventory();
         }
+    }
+
+    private PeerRepair repairOf(PeerIdentity peer) {
+        return repairs.computeIfAbsent(peer.node(), node -> new PeerRepair(rooms, clock, mesh, node));
     }
 
     /** What another one gave up is given up here, too, and not asked for. */
@@ -295,7 +303,7 @@ final class ChatReplication implements PeerService {
         for (Map.Entry<String, RoomState.Held> theirs : have.rooms().entrySet()) {
             Room room = rooms.roomToRead(theirs.getKey());
             RoomState.Held held = theirs.getValue();
-            all &= room.coversAll(held.coverage());
+            all &= room.lacking(held.coverage()).size() == 0;
             if (room.learnsFrom(held) && clock.witness(held.floor().stamp())) {
                 writer.offer(new HistoryWriter.Work(List.of(), () -> adopt(theirs.getKey(), held)));
             }
@@ -312,59 +320,12 @@ final class ChatReplication implements PeerService {
         return held != null && held.coverage().contains(message);
     }
 
-    private void sendMissing(String node, ChatGossip.Have have) {
-        List<ChatMessage> missing = new ArrayList<>();
-        int limit = BATCH_MESSAGES_MAX * BATCHES_MAX + 1;
-        rooms.forEach((name, room) -> {
-            if (missing.size() < limit && have.isAbout(name)) {
-                RoomState.Held held = have.rooms().getOrDefault(name, RoomState.Held.nothing());
-                missing.addAll(room.missing(held.coverage(), limit - missing.size()));
-            }
-        });
-        int at = 0;
-        for (int batch = 0; batch < BATCHES_MAX && at < missing.size(); batch++) {
-            int end = at;
-            int bytes = 0;
-            while (end < missing.size() && end - at < BATCH_MESSAGES_MAX && bytes < BATCH_BYTES_MAX) {
-                bytes += 3 * missing.get(end++).text().length() + 200;
-            }
-            boolean last = batch == BATCHES_MAX - 1 && end < missing.size();
-            ChatGossip.Missing part = new ChatGossip.Missing(List.copyOf(missing.subList(at, end)), last);
-            if (!mesh.send(node, Chat.SERVICE, Priority.BULK, part.encode())) {
-                return; // the next comparison goes on
-            }
-            at = end;
-        }
-    }
-
-    /** The clock is read first: what is held then is held in what is told. */
-    private void sendHave(String node) {
-        long promised = clock.promised();
-        String after = "";
-        SortedMap<String, RoomState.Held> part = new TreeMap<>();
-        int bytes = 0;
-        for (Map.Entry<String, RoomState.Held> room : rooms.held().entrySet()) {
-            if (bytes > HAVE_BYTES) {
-                sendHave(node, new ChatGossip.Have(promised, after, part.lastKey(), part));
-                after = part.lastKey();
-                part = new TreeMap<>();
-                bytes = 0;
-            }
-            part.put(room.getKey(), room.getValue());
-            bytes += room.getValue().bytes();
-        }
-        sendHave(node, new ChatGossip.Have(promised, after, "", part));
-    }
-
-    private void sendHave(String node, ChatGossip.Have part) {
-        mesh.send(node, Chat.SERVICE, Priority.BULK, part.encode());
-    }
-
     private ChatGossip.Digest digest() {
         long promised = clock.promised();
+        boolean knowsMembers = cluster.knowsMembers();
         long complete;
         synchronized (stability) {
-            complete = stability.here(mesh.peers(), promised);
+            complete = knowsMembers ? stability.here(mesh.peers(), promised) : 0;
         }
         return new ChatGossip.Digest(promised, complete, hash());
     }
@@ -394,13 +355,23 @@ final class ChatReplication implements PeerService {
         }
     }
 
+    @Override
+    public void removed(String node) {
+        repairs.remove(node);
+        synchronized (stability) {
+            incarnations.remove(node);
+            stability.forget(node);
+        }
+    }
+
     /** A message may be lost with its connection, so everybody says now and then what he has, in one hash. */
     private void compare() {
         var schedule = new RepeatSchedule(ROUNDS_PER_IDLE_COMPARISON);
         while (!closed.get()) {
             if (!mesh.peers().isEmpty()) {
                 ChatGossip.Digest digest = digest();
-                if (schedule.isDue(digest, mesh.reachable())) {
+                boolean differs = sawDifference.getAndSet(false);
+                if (schedule.isDue(digest, mesh.reachable()) || differs) {
                     mesh.sendToAll(MajorityTime.SERVICE, Priority.CHAT, time.report());
                     mesh.sendToAll(Chat.SERVICE, Priority.CHAT, digest.encode());
                 }

@@ -6,6 +6,8 @@ import dev.parley.store.chat.ChatId;
 import dev.parley.store.chat.ChatMessage;
 import dev.parley.store.chat.Coverage;
 import dev.parley.store.chat.Erasure;
+import dev.parley.store.chat.MessageBatch;
+import dev.parley.store.chat.ReadPosition;
 import dev.parley.store.chat.RoomPages;
 import dev.parley.store.chat.RoomRetention;
 import dev.parley.store.chat.RoomState;
@@ -33,14 +35,8 @@ final class Room implements RetentionLimit.Buffer {
     /** A follower that has missed more than this many bytes catches up in several turns. */
     private static final int MISSED_BYTES_MAX = 4 << 20;
 
-    /** This many messages of the largest size fit into {@link #MISSED_BYTES_MAX}. */
-    private static final int MISSED_ALWAYS_FITTING = 250;
-
     /** A follower gets this much even when the memory for catching up is exhausted. It holds any message, and fits into a socket's buffer. */
     private static final int UNCOUNTED_START_BYTES = 32 << 10;
-
-    private static final int AUTHORS_OF_CHEAP_POSITION = 8;
-    private static final int POSITION_EVERY = 16;
 
     private final String name;
     private final ChatHistory history;
@@ -67,11 +63,11 @@ final class Room implements RetentionLimit.Buffer {
      * A message as it came here.
      *
      * @param origin whoever posted it through this node
-     * @param position behind it, for who read everything before; not with every message
+     * @param position behind it, for who read everything before
      */
-    record Arrival(ChatMessage message, Optional<Chat.Origin> origin, Optional<String> position) {
+    record Arrival(ChatMessage message, Optional<Chat.Origin> origin, String position) {
         long bytes() {
-            return message.bytes() + position.map(String::length).orElse(0);
+            return message.bytes() + position.length();
         }
     }
 
@@ -87,12 +83,16 @@ final class Room implements RetentionLimit.Buffer {
 
     private synchronized Optional<Arrival> add(ChatMessage message, Optional<Chat.Origin> origin) {
         touch();
+        boolean isKnown = state.covers(message);
         if (!state.add(message)) {
+            if (!isKnown) {
+                interruptFollowers();
+            }
             return Optional.empty();
         }
         history.publish();
         arrived++;
-        Arrival arrival = new Arrival(message, origin, position());
+        Arrival arrival = new Arrival(message, origin, new ChatPosition.Seen(state.end()).text());
         lately.add(arrival);
         latelyBytes += arrival.bytes();
         if (lately.size() > FOLLOWED_MAX) {
@@ -115,17 +115,24 @@ final class Room implements RetentionLimit.Buffer {
         digest = Optional.empty();
     }
 
-    private Optional<String> position() {
-        Coverage coverage = state.coverage();
-        boolean cheap = coverage.numbers().size() <= AUTHORS_OF_CHEAP_POSITION;
-        return cheap || arrived % POSITION_EVERY == 0
-                ? Optional.of(new ChatPosition.Seen(coverage).text())
-                : Optional.empty();
+    /** Messages were dropped before this node could show them. The followers lag, and learn of the gap when they resume. */
+    private void interruptFollowers() {
+        arrived++;
+        shrinkTo(0);
+        notifyAll();
+    }
+
+    /** See {@link RoomState#settle}. */
+    void settle(long stable) {
+        giveUp(() -> state.settle(stable));
     }
 
     /** See {@link RoomState#adopt}. */
     void adopt(ChatId floor, Coverage forgotten) {
         giveUp(() -> {
+            if (!state.coversAll(forgotten)) {
+                interruptFollowers();
+            }
             state.adopt(floor, forgotten);
             return true;
         });
@@ -184,8 +191,8 @@ final class Room implements RetentionLimit.Buffer {
         return state.covers(message);
     }
 
-    synchronized boolean coversAll(Coverage theirs) {
-        return state.coversAll(theirs);
+    synchronized Coverage lacking(Coverage theirs) {
+        return state.lacking(theirs);
     }
 
     /** Whether another one gave up something that this one does not know of. */
@@ -227,8 +234,12 @@ final class Room implements RetentionLimit.Buffer {
         }
     }
 
-    List<ChatMessage> missing(Coverage theirs, int limit) {
-        return read(frozen -> frozen.pages().missing(theirs, limit));
+    /** See {@link RoomPages#missing}. */
+    void missing(Coverage theirs, ChatId after, MessageBatch batch) {
+        read(frozen -> {
+            frozen.pages().missing(theirs, after, batch);
+            return batch;
+        });
     }
 
     Chat.Page page(Chat.Reading reading, int limit) {
@@ -236,27 +247,15 @@ final class Room implements RetentionLimit.Buffer {
     }
 
     private static Chat.Page page(RoomPages pages, Chat.Reading reading, int limit) {
-        List<ChatMessage> found =
-                switch (reading) {
-                    case Chat.Reading.Last last -> pages.last(limit + 1);
-                    case Chat.Reading.Before(var id) -> pages.before(id, limit + 1);
-                    case Chat.Reading.After(ChatPosition.Behind(var id)) -> pages.after(id, limit + 1);
-                    case Chat.Reading.After(ChatPosition.Seen(var coverage)) -> pages.missing(coverage, limit + 1);
-                };
-        boolean more = found.size() > limit;
-        boolean oldestFirst = reading instanceof Chat.Reading.After;
-        List<ChatMessage> page = !more ? found : oldestFirst ? found.subList(0, limit) : found.subList(1, limit + 1);
-        Coverage seen = reading instanceof Chat.Reading.After(ChatPosition.Seen(var coverage))
-                ? new Coverage(coverage)
-                : pages.coverage();
-        if (reading instanceof Chat.Reading.After(ChatPosition.Seen before)) {
-            page.forEach(seen::add);
+        if (reading instanceof Chat.Reading.After(ChatPosition position)) {
+            CatchUp next = CatchUp.after(pages, position, new MessageBatch(limit, Long.MAX_VALUE));
+            return new Chat.Page(next.messages(), next.incomplete(), next.gap(), next.position());
         }
-        // Who reads on behind a message has not seen the rest of the room yet.
-        String position = more && reading instanceof Chat.Reading.After(ChatPosition.Behind behind)
-                ? page.getLast().id().text()
-                : new ChatPosition.Seen(seen).text();
-        return new Chat.Page(List.copyOf(page), more, position);
+        List<ChatMessage> found =
+                reading instanceof Chat.Reading.Before(ChatId id) ? pages.before(id, limit + 1) : pages.last(limit + 1);
+        boolean more = found.size() > limit;
+        return new Chat.Page(
+                more ? found.subList(1, limit + 1) : found, more, false, new ChatPosition.Seen(pages.end()).text());
     }
 
     /**
@@ -267,54 +266,20 @@ final class Room implements RetentionLimit.Buffer {
      */
     Chat.Follower follow(
             Optional<ChatPosition> after, int lastMax, int missedMax, Chat.Origin origin, MemoryAccount memory) {
-        Chat.Start start = start(after, lastMax, missedMax);
-        while (!memory.take(countedBytes(start))) {
-            start = firstHalf(start, after);
-        }
-        return new Reader(start, origin, memory);
-    }
-
-    private static long countedBytes(Chat.Start start) {
-        long bytes = start.messages().stream().mapToLong(ChatMessage::bytes).sum();
-        return bytes <= UNCOUNTED_START_BYTES || start.messages().size() == 1 ? 0 : bytes;
-    }
-
-    private static Chat.Start firstHalf(Chat.Start start, Optional<ChatPosition> after) {
-        List<ChatMessage> half =
-                List.copyOf(start.messages().subList(0, start.messages().size() / 2));
-        String position = half.getLast().id().text();
-        if (after.orElse(null) instanceof ChatPosition.Seen(var before)) {
-            Coverage seen = new Coverage(before);
-            half.forEach(seen::add);
-            position = new ChatPosition.Seen(seen).text();
-        }
-        return new Chat.Start(half, true, position, start.cursor());
-    }
-
-    private Chat.Start start(Optional<ChatPosition> after, int lastMax, int missedMax) {
         return read(frozen -> {
-            Chat.Page page = after.map(from -> missed(frozen.pages(), from, missedMax))
-                    .orElseGet(() -> page(frozen.pages(), new Chat.Reading.Last(), lastMax));
-            String position = page.more() && after.isPresent()
-                    ? page.position()
-                    : new ChatPosition.Seen(frozen.pages().coverage()).text();
-            return new Chat.Start(page.messages(), after.isPresent() && page.more(), position, frozen.arrived());
+            RoomPages pages = frozen.pages();
+            CatchUp start = after.map(from -> CatchUp.after(pages, from, new MessageBatch(missedMax, MISSED_BYTES_MAX)))
+                    .orElseGet(() -> CatchUp.ofLast(pages, lastMax));
+            while (!memory.take(countedBytes(start))) {
+                start = start.firstHalf();
+            }
+            return new Reader(start, frozen, origin, memory);
         });
     }
 
-    /** The messages after a position, limited by count and by size. */
-    private static Chat.Page missed(RoomPages pages, ChatPosition after, int countMax) {
-        Chat.Reading reading = new Chat.Reading.After(after);
-        Chat.Page first = page(pages, reading, Math.min(countMax, MISSED_ALWAYS_FITTING));
-        if (!first.more()) {
-            return first;
-        }
-        int fitting =
-                switch (after) {
-                    case ChatPosition.Behind(var id) -> pages.countAfter(id, MISSED_BYTES_MAX);
-                    case ChatPosition.Seen(var coverage) -> pages.countMissing(coverage, MISSED_BYTES_MAX);
-                };
-        return page(pages, reading, Math.min(countMax, fitting));
+    private static long countedBytes(CatchUp start) {
+        long bytes = start.messages().stream().mapToLong(ChatMessage::bytes).sum();
+        return bytes <= UNCOUNTED_START_BYTES || start.messages().size() == 1 ? 0 : bytes;
     }
 
     /** What came behind the cursor; waits for it. Empty when it is out of reach: the reader was too slow. */
@@ -342,37 +307,67 @@ final class Room implements RetentionLimit.Buffer {
 
         private final Chat.Origin origin;
         private final MemoryAccount memory;
-        private Chat.Start start;
+        private CatchUp start;
         private long cursor;
 
-        Reader(Chat.Start start, Chat.Origin origin, MemoryAccount memory) {
+        /** The follower's own position, while it may contain messages that have not reached this node. Other followers share the room's. */
+        private Optional<ReadPosition> ahead;
+
+        Reader(CatchUp start, Frozen frozen, Chat.Origin origin, MemoryAccount memory) {
             this.memory = memory;
             this.start = start;
             this.origin = origin;
-            this.cursor = start.cursor();
+            this.cursor = frozen.arrived();
+            this.ahead = start.to() instanceof ChatPosition.Seen(ReadPosition read)
+                            && !read.equals(frozen.pages().end())
+                    ? Optional.of(read)
+                    : Optional.empty();
         }
 
         @Override
-        public synchronized Chat.Start start() {
+        public synchronized CatchUp start() {
             return start;
         }
 
         @Override
         public synchronized void releaseStart() {
             memory.release(countedBytes(start));
-            start = new Chat.Start(List.of(), start.incomplete(), start.position(), start.cursor());
+            start = start.withoutMessages();
         }
 
         @Override
         public Optional<List<Chat.Followed>> await(Duration patience) throws InterruptedException {
-            Optional<List<Arrival>> found = Room.this.await(cursor, BATCH_MAX, patience);
-            found.ifPresent(arrivals -> cursor += arrivals.size());
-            return found.map(arrivals -> arrivals.stream()
-                    .map(arrival -> new Chat.Followed(
+            if (ahead.isPresent() && !tryRejoin(ahead.get())) {
+                return Optional.empty();
+            }
+            return Room.this.await(cursor, BATCH_MAX, patience).map(this::unread);
+        }
+
+        /** Returns to the room's positions once the node has caught up. Returns false if the follower has missed a message. */
+        private boolean tryRejoin(ReadPosition own) {
+            synchronized (Room.this) {
+                if (cursor != arrived) {
+                    return true;
+                }
+                ReadPosition end = state.endFor(own);
+                ahead = end.equals(state.end()) ? Optional.empty() : Optional.of(end);
+                return end.count() <= own.count();
+            }
+        }
+
+        private List<Chat.Followed> unread(List<Arrival> arrivals) {
+            cursor += arrivals.size();
+            List<Chat.Followed> unread = new ArrayList<>();
+            for (Arrival arrival : arrivals) {
+                if (ahead.filter(own -> own.contains(arrival.message())).isEmpty()) {
+                    ahead = ahead.map(own -> own.after(List.of(arrival.message()), ChatId.LOWEST));
+                    unread.add(new Chat.Followed(
                             arrival.message(),
                             arrival.origin().filter(origin::equals).isPresent(),
-                            arrival.position()))
-                    .toList());
+                            ahead.map(own -> new ChatPosition.Seen(own).text()).orElse(arrival.position())));
+                }
+            }
+            return unread;
         }
     }
 }

@@ -13,8 +13,8 @@ import java.lang.ref.WeakReference;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
@@ -141,16 +141,9 @@ final class Rooms {
         new TreeMap<>(rooms).forEach(visitor);
     }
 
-    /** What is held of each room that ever had a message. */
-    SortedMap<String, RoomState.Held> held() {
-        SortedMap<String, RoomState.Held> held = new TreeMap<>();
-        rooms.forEach((name, room) -> {
-            RoomState.Held one = room.held();
-            if (!one.coverage().numbers().isEmpty()) {
-                held.put(name, one);
-            }
-        });
-        return held;
+    /** A snapshot. */
+    NavigableMap<String, Room> byName() {
+        return new TreeMap<>(rooms);
     }
 
     /** The owner gives up what need not be kept. */

@@ -6,6 +6,7 @@ import dev.parley.store.chat.Author;
 import dev.parley.store.chat.ChatId;
 import dev.parley.store.chat.ChatMessage;
 import dev.parley.store.chat.Coverage;
+import dev.parley.store.chat.ReadPosition;
 import dev.parley.store.chat.RoomState;
 import dev.parley.store.data.Bytes;
 import java.util.List;
@@ -44,7 +45,7 @@ class ChatFormatsTest {
 
     @Test
     void aPositionIsReadBackFromItsText() {
-        ChatPosition.Seen seen = new ChatPosition.Seen(coverage());
+        ChatPosition.Seen seen = new ChatPosition.Seen(ReadPosition.of(coverage()));
         assertEquals(Optional.of(seen), ChatPosition.parse(seen.text()));
         assertEquals(
                 Optional.of(new ChatPosition.Behind(new ChatId(5, new Author("n-1", Long.MAX_VALUE)))),

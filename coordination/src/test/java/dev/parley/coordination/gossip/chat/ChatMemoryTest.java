@@ -119,7 +119,7 @@ final class ChatMemoryTest {
 
         List<Long> received = new ArrayList<>();
         for (int turn = 1; turn <= 20; turn++) {
-            Chat.Start start = follow("r", after).start();
+            CatchUp start = follow("r", after).start();
             start.messages().forEach(message -> received.add(message.sequence()));
             assertEquals(turn < 20, start.incomplete());
             after = ChatPosition.parse(start.position());

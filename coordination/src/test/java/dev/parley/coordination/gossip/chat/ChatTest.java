@@ -49,6 +49,8 @@ class ChatTest {
 
     private ChatConfig config = ChatConfig.DEFAULT;
     private MeshTrio trio;
+    private volatile boolean isLogReadable = true;
+    private volatile boolean isLevelHeld;
 
     @BeforeEach
     void start() {
@@ -61,12 +63,27 @@ class ChatTest {
                 node,
                 Chat.open(
                         mesh,
+                        knowledgeOf(mesh),
                         directory.resolve(node),
                         config,
                         System::nanoTime,
                         () -> System.currentTimeMillis()
                                 + Duration.ofDays(daysAhead.getOrDefault(node, 0))
                                         .toMillis()));
+    }
+
+    private ClusterKnowledge knowledgeOf(Mesh mesh) {
+        return new ClusterKnowledge() {
+            @Override
+            public boolean knowsMembers() {
+                return isLogReadable && !mesh.peers().isEmpty();
+            }
+
+            @Override
+            public boolean hasLastingFormats() {
+                return !isLevelHeld;
+            }
+        };
     }
 
     @AfterEach
@@ -232,6 +249,35 @@ class ChatTest {
             return acknowledged.getLast().atMillis()
                     > System.currentTimeMillis() + Duration.ofDays(364).toMillis();
         });
+    }
+
+    @Test
+    void theAuthenticatedUserAndCompactPositionsBeginWithTheirFormatLevel() {
+        isLevelHeld = true;
+        chats.get("n1").post("r", "ann", "held", Chat.Acks.LOCAL, PATIENCE, new Chat.Origin("bob"));
+        await().during(Duration.ofSeconds(3)).until(() -> position("n1").startsWith("p"));
+        isLevelHeld = false;
+        chats.get("n1").post("r", "ann", "raised", Chat.Acks.LOCAL, PATIENCE, new Chat.Origin("bob"));
+        await().until(() -> history("n2").size() == 2 && position("n2").startsWith("q"));
+        kill("n2");
+        trio.start("n2", this::open);
+
+        assertEquals(
+                List.of("", "bob"),
+                history("n2").stream().map(ChatMessage::authenticatedUser).toList());
+    }
+
+    private String position(String node) {
+        return chats.get(node).read("r", new Chat.Reading.Last(), 1).position();
+    }
+
+    @Test
+    void aNodeThatDoesNotKnowTheMembersConfirmsNoMajority() {
+        posted("n1", "sets the clock");
+        trio.remove("n2");
+        isLogReadable = false;
+
+        assertInstanceOf(Chat.Result.Unknown.class, post("n1", "x", Chat.Acks.MAJORITY, Duration.ofMillis(500)));
     }
 
     private static void wipe(Path place) throws IOException {

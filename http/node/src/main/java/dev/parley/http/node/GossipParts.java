@@ -6,6 +6,7 @@ import dev.parley.coordination.gossip.MeshConfig;
 import dev.parley.coordination.gossip.PeerIdentity;
 import dev.parley.coordination.gossip.channel.Channels;
 import dev.parley.coordination.gossip.chat.Chat;
+import dev.parley.coordination.gossip.chat.ChatConfig;
 import dev.parley.coordination.gossip.group.Groups;
 import dev.parley.coordination.health.DiskReports;
 import dev.parley.coordination.health.LoopSupervisor;
@@ -63,9 +64,9 @@ final class GossipParts implements AutoCloseable {
                 ambient.nanos(),
                 ambient.epochMillis(),
                 parts.part("channels"));
-        var chat = openChat(mesh, directory.resolve("chat"), ambient);
-        groups.join("chat_servers", self.node(), Bytes.EMPTY);
         var members = new MemberWatch(new MemberFile(directory), replica, mesh::members);
+        var chat = openChat(mesh, members, directory.resolve("chat"), ambient);
+        groups.join("chat_servers", self.node(), Bytes.EMPTY);
         mesh.register(NodeReports.SERVICE, reports);
         mesh.register(DiskReports.SERVICE, reports.disks());
         var readIndexes = new ReadIndexService(mesh);
@@ -75,9 +76,9 @@ final class GossipParts implements AutoCloseable {
         return new GossipParts(transport, new GossipServices(mesh, groups, channels, chat), readIndexes, members);
     }
 
-    private static Chat openChat(Mesh mesh, Path directory, NodeEnvironment ambient) {
+    private static Chat openChat(Mesh mesh, MemberWatch members, Path directory, NodeEnvironment ambient) {
         try {
-            return Chat.open(mesh, directory, ambient.nanos(), ambient.epochMillis());
+            return Chat.open(mesh, members, directory, ChatConfig.DEFAULT, ambient.nanos(), ambient.epochMillis());
         } catch (UncheckedIOException | StoreFailure failure) {
             throw new StartFailure(
                     "the chat history in " + directory + " cannot be used: " + failure.getMessage(), failure);

@@ -1,11 +1,15 @@
 package dev.parley.http.node;
 
 import dev.parley.coordination.gossip.PeerAddress;
+import dev.parley.coordination.gossip.chat.ClusterKnowledge;
 import dev.parley.http.node.directory.MemberFile;
 import dev.parley.http.node.runtime.StopSignal;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.replica.Replica;
+import dev.parley.store.storage.DamagedTables;
 import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StateView;
+import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Members;
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Tells who is registered: at first as of the last run, then as the tables say. */
-final class MemberWatch implements AutoCloseable {
+final class MemberWatch implements ClusterKnowledge, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MemberWatch.class);
     private static final Duration LOOK_EVERY = Duration.ofMillis(500);
 
@@ -25,6 +29,9 @@ final class MemberWatch implements AutoCloseable {
     private final Consumer<List<PeerAddress>> told;
     private final StopSignal pause = new StopSignal();
     private List<PeerAddress> known;
+    private List<PeerAddress> saved;
+    private volatile boolean knowsMembers;
+    private volatile boolean hasLastingFormats;
     private Position readAt = Position.START;
     private List<PeerAddress> read = List.of();
 
@@ -33,23 +40,62 @@ final class MemberWatch implements AutoCloseable {
         this.replica = replica;
         this.told = told;
         this.known = file.read();
+        this.saved = known;
     }
 
     /** @param loops runs what goes on until {@link #close}, and again when it crashed */
-    void start(Executor loops) {
+    synchronized void start(Executor loops) {
         told.accept(known);
+        knowsMembers = !saved.isEmpty();
         loops.execute(this::run);
+    }
+
+    @Override
+    public boolean knowsMembers() {
+        if (!knowsMembers && replica.status().ready()) {
+            refreshEarly();
+        }
+        return knowsMembers;
+    }
+
+    @Override
+    public boolean hasLastingFormats() {
+        if (!hasLastingFormats) {
+            refreshEarly();
+        }
+        return hasLastingFormats;
+    }
+
+    /** The node's readiness and its first messages should not have to wait for the next round. */
+    private void refreshEarly() {
+        try {
+            refresh();
+        } catch (DamagedTables damage) {
+            LOG.debug("the chat continues with the last known members while the tables are replaced", damage);
+        }
     }
 
     private void run() {
         do {
-            registered().filter(now -> !now.equals(known)).ifPresent(this::changed);
+            refresh().filter(now -> !now.equals(saved)).ifPresent(this::save);
         } while (pause.of(LOOK_EVERY));
     }
 
-    private void changed(List<PeerAddress> now) {
-        known = now;
-        told.accept(now);
+    /** Returns the members, unless the node still replays the log for the first time, and may have seen only some of them. */
+    private synchronized Optional<List<PeerAddress>> refresh() {
+        boolean isCurrent = replica.status().ready();
+        registered().filter(now -> !now.equals(known)).ifPresent(now -> {
+            known = now;
+            told.accept(now);
+        });
+        if (isCurrent) {
+            knowsMembers = true;
+        }
+        return knowsMembers ? Optional.of(known) : Optional.empty();
+    }
+
+    private void save(List<PeerAddress> now) {
+        saved = now;
         try {
             file.write(now);
         } catch (java.io.UncheckedIOException failure) {
@@ -69,6 +115,7 @@ final class MemberWatch implements AutoCloseable {
                 read = Members.all(newest).stream()
                         .map(member -> new PeerAddress(member.node(), member.url()))
                         .toList();
+                hasLastingFormats = ClusterState.formatLevel(newest) >= EntryCodec.LEVEL_OF_LASTING_CHAT;
                 readAt = newest.position();
             }
             return read;

@@ -15,6 +15,9 @@ final class ChatJson {
         json.name("id").text(message.id().text());
         json.name("room").text(message.room());
         json.name("user").text(message.user());
+        if (!message.authenticatedUser().isEmpty()) {
+            json.name("authenticated_user").text(message.authenticatedUser());
+        }
         json.name("text").text(message.text());
         json.name("at").text(Times.format(message.atMillis()));
         json.name("stamp").number(message.id().stamp());

@@ -1,5 +1,6 @@
 package dev.parley.http.api.gossip;
 
+import dev.parley.coordination.gossip.chat.CatchUp;
 import dev.parley.coordination.gossip.chat.Chat;
 import dev.parley.coordination.gossip.chat.Chat.Reading;
 import dev.parley.coordination.gossip.chat.ChatPosition;
@@ -108,6 +109,9 @@ public final class ChatResource implements Resource {
         json.object().name("room").text(room);
         ChatJson.list(json, page.messages());
         json.name("more").bool(page.more()).name("position").text(page.position());
+        if (page.gap()) {
+            json.name("gap").bool(true);
+        }
         return Answer.json(200, json.end());
     }
 
@@ -141,7 +145,8 @@ public final class ChatResource implements Resource {
         Duration timeout = params.timeout();
         Said said = JsonObject.read(request, request.body(BODY_BYTES_MAX), Said::of);
         Supplier<Claimant> creator = () -> GossipNames.claimant(request.replica(), request.caller());
-        return switch (chat.post(room, said.user(), said.text(), acks, timeout, new Chat.Origin(), creator)) {
+        var origin = new Chat.Origin(request.caller().user());
+        return switch (chat.post(room, said.user(), said.text(), acks, timeout, origin, creator)) {
             case Chat.Result.Posted(ChatMessage message, int durableOn) -> {
                 JsonWriter json = new JsonWriter(512);
                 json.object();
@@ -207,21 +212,22 @@ public final class ChatResource implements Resource {
                                 "Last-Event-ID must be a position in the chat room, as sent in the id of an"
                                         + " earlier event.")))
                 .or(() -> after(params));
-        return EventWriter.answer(new Events(chat.follow(room, after, 0, MISSED_MAX, new Chat.Origin())));
+        return EventWriter.answer(new Events(chat.follow(room, after, 0, MISSED_MAX, new Chat.Origin()), after));
     }
 
     /** Messages as they come, behind a position or from now on. */
     private final class Events implements Answer.Stream {
         private final Chat.Follower follower;
+        private final Optional<ChatPosition> after;
 
-        Events(Chat.Follower follower) {
+        Events(Chat.Follower follower, Optional<ChatPosition> after) {
+            this.after = after;
             this.follower = follower;
         }
 
         @Override
         public void writeTo(OutputStream out) throws IOException {
-            EventWriter writer = new EventWriter(out, desk.nanos());
-            writeMissed(writer, follower.start());
+            EventWriter writer = begin(out, follower.start());
             follower.releaseStart();
             boolean reading = !follower.start().incomplete();
             while (reading && !desk.stopping().getAsBoolean()) {
@@ -237,16 +243,23 @@ public final class ChatResource implements Resource {
             writer.flush();
         }
 
-        private void writeMissed(EventWriter writer, Chat.Start start) throws IOException {
-            for (int i = 0; i < start.messages().size(); i++) {
-                boolean last = i == start.messages().size() - 1;
-                write(writer, start.messages().get(i), last ? Optional.of(start.position()) : Optional.empty());
+        /** The connection may break after any event, so each id stands for exactly what has been sent. */
+        private EventWriter begin(OutputStream out, CatchUp start) throws IOException {
+            ChatPosition position = start.messages().isEmpty() ? start.to() : start.from();
+            var writer = new EventWriter(out, desk.nanos(), (start.gap() ? after.orElseThrow() : position).text());
+            if (start.gap()) {
+                writer.event("gap", position.text(), json -> json.object().end());
+            }
+            for (ChatMessage message : start.messages()) {
+                position = start.advance(position, message);
+                write(writer, message, position.text());
             }
             writer.flushOrKeepAlive();
+            return writer;
         }
 
-        private void write(EventWriter writer, ChatMessage message, Optional<String> position) throws IOException {
-            writer.event("message", position.orElse(""), json -> {
+        private void write(EventWriter writer, ChatMessage message, String position) throws IOException {
+            writer.event("message", position, json -> {
                 json.object();
                 ChatJson.fields(json, message);
                 json.end();

@@ -1,5 +1,6 @@
 package dev.parley.http.api.gossip;
 
+import dev.parley.coordination.gossip.chat.CatchUp;
 import dev.parley.coordination.gossip.chat.Chat;
 import dev.parley.coordination.gossip.chat.ChatPosition;
 import dev.parley.coordination.gossip.group.GroupEvent;
@@ -57,7 +58,7 @@ final class ChatSocket implements WebSocketHandler {
     private final Optional<ChatPosition> after;
     private final String requestId;
     private final RateLimit rate;
-    private final Chat.Origin origin = new Chat.Origin();
+    private final Chat.Origin origin;
     /** Frames that are no messages of the room: acknowledgements and errors. */
     private final BlockingQueue<String> notes = new ArrayBlockingQueue<>(NOTES_MAX);
 
@@ -83,6 +84,7 @@ final class ChatSocket implements WebSocketHandler {
         this.desk = desk;
         this.replica = replica;
         this.caller = caller;
+        this.origin = new Chat.Origin(caller.user());
         this.room = room;
         this.user = user;
         this.after = after;
@@ -160,7 +162,7 @@ final class ChatSocket implements WebSocketHandler {
                     return;
                 }
                 for (Chat.Followed followed : found.get()) {
-                    position = followed.position().orElse(position);
+                    position = followed.position();
                     served = served && (followed.own() || send(messageFrame(followed)));
                 }
                 served = served && sendPresence();
@@ -180,10 +182,13 @@ final class ChatSocket implements WebSocketHandler {
 
     private boolean sendHistory(Chat.Follower follower) {
         try {
-            Chat.Start start = follower.start();
+            CatchUp start = follower.start();
             return send(ChatJson.frame("history", json -> {
                 ChatJson.list(json, start.messages());
                 json.name("position").text(start.position());
+                if (start.gap()) {
+                    json.name("gap").bool(true);
+                }
             }));
         } finally {
             follower.releaseStart();
@@ -197,7 +202,7 @@ final class ChatSocket implements WebSocketHandler {
     private static String messageFrame(Chat.Followed followed) {
         return ChatJson.frame("message", json -> {
             ChatJson.fields(json, followed.message());
-            followed.position().ifPresent(position -> json.name("position").text(position));
+            json.name("position").text(followed.position());
         });
     }
 
