@@ -919,6 +919,7 @@ schemas:
     free_bytes: The free space, in bytes
     reserve_bytes: The space that the node keeps free, in bytes
   Member:
+    chat: Present if the member's copy of the chat is not current
     id: The name of the node
     incarnation: Identifies one run of the node's process
     url: The address of the node's API
@@ -1023,7 +1024,15 @@ schemas:
     ready: The components that are ready
     missing: The components that are not working
     failed: The components that have failed
+  ChatCopy:
+    state: copying, incomplete, stalled or failed
+    missing: The number of messages that the member is known to lack
+    waiting_for: The members whose messages it may lack
+  HealthFinding:
+    what: What is wrong
+    remedy: What an operator can do
   MemberHealth:
+    chat: Present if the member's copy of the chat is not current
     id: The name of the node
     state: joining, ready, suspected, stalled, leaving or away
   VoterCount:
@@ -1036,6 +1045,7 @@ schemas:
     nodes: The members as this node sees them
     secrets: Present if secrets are stored; one that this node cannot decrypt makes the status degraded
     voters: The voters of the embedded ensemble
+    findings: Present if this node's copy of the chat is not current
     last_check: When the health was last checked
   MemberList:
     members: The members

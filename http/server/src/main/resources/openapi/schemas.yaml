@@ -345,7 +345,7 @@ schemas:
   HistorySide: {node: text, url: text, directory: text, revision: integer, active: boolean}
   DiskIo: {state: text, stalled_files: [text], oldest_call_micros: integer, fsync_mean_micros: integer, fsync_max_micros: integer}
   DiskShortage: {directory: text, free_bytes: integer, reserve_bytes: integer}
-  Member: {id: text, (incarnation): text, url: text, (version): text, state: text, (voter): boolean, (applied_revision): integer, labels: {"*": text}, (since): time, store: text, format_level: integer, durable_index: integer, (disk_io): DiskIo}
+  Member: {id: text, (incarnation): text, url: text, (version): text, state: text, (voter): boolean, (applied_revision): integer, labels: {"*": text}, (since): time, store: text, format_level: integer, durable_index: integer, (disk_io): DiskIo, (chat): ChatCopy}
   DiskSpace: {free_bytes: integer, total_bytes: integer}
   LimitUsage: {limit: text, scope: text, used: integer, max: integer, remedy: text}
   Load: {node: text, table_bytes: integer, (disk): DiskSpace, until: time, interval_seconds: integer, requests: [integer], latency_micros: [integer], revisions: [integer], log_bytes: [integer], heap_bytes: [integer], (limits): [LimitUsage], (turns): TurnUsage}
@@ -360,9 +360,11 @@ schemas:
   Ready: {ready: boolean, missing: [text], (disk): DiskShortage}
   Components: {status: text, expected: [text], ready: [text], missing: [text], failed: [text], plugins: [Plugin]}
   Plugin: {file: text, (class): text, (error): text}
-  MemberHealth: {id: text, state: text}
+  ChatCopy: {state: text, missing: integer, waiting_for: [text]}
+  HealthFinding: {what: text, remedy: text}
+  MemberHealth: {id: text, state: text, (chat): ChatCopy}
   VoterCount: {total: integer, live: integer, failures_tolerated: integer, missing: [text]}
-  Health: {status: text, nodes: [MemberHealth], (voters): VoterCount, (secrets): SecretSummary, last_check: time}
+  Health: {status: text, nodes: [MemberHealth], (findings): [HealthFinding], (voters): VoterCount, (secrets): SecretSummary, last_check: time}
   MemberList: {members: [Member], revision: integer}
   ClusterLeader: {leader: text, epoch: text, since: time}
   EventPage: {events: [Event], next: text or null}

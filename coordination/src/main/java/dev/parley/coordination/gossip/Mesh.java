@@ -119,6 +119,11 @@ public final class Mesh implements AutoCloseable {
         return Set.copyOf(links.keySet());
     }
 
+    /** A closed mesh has no peers, which does not mean that the node is alone. */
+    public boolean isClosed() {
+        return closed.get();
+    }
+
     /** Peers that answer probes, in both directions. */
     public Set<String> reachable() {
         synchronized (detector) {

@@ -49,6 +49,7 @@ import org.slf4j.LoggerFactory;
  *   journal-17   what happened since entry 17, see {@link ChatJournal}
  *   tables       a table directory; its manifest names the last entry of the journal that it holds
  *   DAMAGED      something there did not verify; the next start sets the tables aside and keeps their intact pages
+ *   INCOMPLETE   see {@link IncompleteMark}
  *   PURGED       see {@link ChatPurge}
  * </pre>
  */
@@ -198,6 +199,9 @@ public final class ChatHistory implements AutoCloseable {
     private TableStore tables(TableConfig config, Supplier<UUID> freshId) {
         Path place = tablesIn(directory);
         try {
+            if (!Files.exists(place)) {
+                new IncompleteMark(directory).set();
+            }
             if (Files.deleteIfExists(directory.resolve(DAMAGED)) && Files.exists(place)) {
                 setAside(place, "damage was found while reading the chat tables");
             }
@@ -212,7 +216,8 @@ public final class ChatHistory implements AutoCloseable {
         }
     }
 
-    private static void setAside(Path place, String why) throws IOException {
+    private void setAside(Path place, String why) throws IOException {
+        new IncompleteMark(directory).set();
         DurableDirectories.forceNameOf(Files.write(place.resolve(UNSALVAGED), new byte[0]));
         Path aside = TableStore.setAside(place);
         LOG.atError().addKeyValue("detail", why).addKeyValue("set_aside", aside).log("the chat tables are damaged");
@@ -369,6 +374,11 @@ public final class ChatHistory implements AutoCloseable {
         public long compact() {
             return compactTables();
         }
+    }
+
+    /** Whether a read has found damage, which the next start repairs. Any thread. */
+    public boolean isDamaged() {
+        return isDamaged;
     }
 
     boolean isPurging() {

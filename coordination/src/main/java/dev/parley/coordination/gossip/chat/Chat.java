@@ -9,6 +9,7 @@ import dev.parley.store.chat.ChatHistory;
 import dev.parley.store.chat.ChatId;
 import dev.parley.store.chat.ChatMessage;
 import dev.parley.store.chat.Erasure;
+import dev.parley.store.chat.IncompleteMark;
 import dev.parley.store.chat.RoomRetention;
 import dev.parley.store.data.Claimant;
 import dev.parley.store.data.CountedLimit;
@@ -51,6 +52,7 @@ public final class Chat implements AutoCloseable {
     private final Rooms rooms;
     private final ChatHistory history;
     private final HistoryWriter writer;
+    private final ChatHealth health;
     private final ChatReplication links;
     private final Deletions deletions;
     private final MemoryAccount catchUpMemory = MemoryAccount.limitedTo(MemoryBudget.CHAT_CATCH_UP.bytes());
@@ -65,6 +67,7 @@ public final class Chat implements AutoCloseable {
             Mesh mesh,
             ClusterKnowledge cluster,
             ChatHistory history,
+            IncompleteMark mark,
             ChatConfig config,
             LongSupplier nanos,
             LongSupplier epochMillis) {
@@ -81,7 +84,8 @@ public final class Chat implements AutoCloseable {
         this.writer = new HistoryWriter(history, clock, this::maintain);
         this.deletions =
                 new Deletions(mesh, DELETIONS_SERVICE, CountedLimit.ROOM_DELETIONS, new Eraser(history), nanos);
-        this.links = new ChatReplication(mesh, cluster, self, clock, time, rooms, writer, deletions);
+        this.health = new ChatHealth(mesh, cluster, rooms, mark, writer::hasFailed);
+        this.links = new ChatReplication(mesh, cluster, self, clock, time, rooms, writer, deletions, health);
         this.settleAtNanos = nanos.getAsLong() + RETAIN_EVERY.toNanos();
         this.retainAtNanos = nanos.getAsLong() + config.patience().toNanos();
     }
@@ -106,7 +110,7 @@ public final class Chat implements AutoCloseable {
             LongSupplier nanos,
             LongSupplier epochMillis) {
         ChatHistory history = ChatHistory.open(directory, config.tables(), mesh.self()::incarnation);
-        Chat chat = new Chat(mesh, cluster, history, config, nanos, epochMillis);
+        Chat chat = new Chat(mesh, cluster, history, new IncompleteMark(directory), config, nanos, epochMillis);
         for (Erasure erasure : history.erasures()) {
             chat.rooms.erase(erasure);
             chat.deletions.resume(erasure);
@@ -120,6 +124,10 @@ public final class Chat implements AutoCloseable {
     /** The node this is. */
     public String node() {
         return self.node();
+    }
+
+    public ChatHealth health() {
+        return health;
     }
 
     /** The owner of the history does it. */
@@ -358,7 +366,7 @@ public final class Chat implements AutoCloseable {
 
     /** See {@link ChatHistory#checkpoint}. */
     public ChatCheckpoint checkpoint(Duration timeout) {
-        return history.checkpoint(true, timeout, nanos);
+        return history.checkpoint(health.isComplete(), timeout, nanos);
     }
 
     /** See {@link ChatHistory#scrub}. */

@@ -50,10 +50,6 @@ sealed interface ChatGossip {
         Coverage coverageOf(String room) {
             return rooms.getOrDefault(room, RoomState.Held.nothing()).coverage();
         }
-
-        boolean isAboutAll() {
-            return after.isEmpty() && upTo.isEmpty();
-        }
     }
 
     /** What the receiver lacks. @param more whether that is not all */

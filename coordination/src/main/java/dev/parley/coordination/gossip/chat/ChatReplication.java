@@ -28,6 +28,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -54,6 +55,7 @@ final class ChatReplication implements PeerService {
     private final Rooms rooms;
     private final HistoryWriter writer;
     private final Deletions deletions;
+    private final ChatHealth health;
     private final Map<ChatGossip.Kept, Pending> pending = new ConcurrentHashMap<>();
     private final Map<String, PeerRepair> repairs = new ConcurrentHashMap<>();
     private final AtomicBoolean sawDifference = new AtomicBoolean();
@@ -113,7 +115,8 @@ final class ChatReplication implements PeerService {
             MajorityTime time,
             Rooms rooms,
             HistoryWriter writer,
-            Deletions deletions) {
+            Deletions deletions,
+            ChatHealth health) {
         this.mesh = mesh;
         this.cluster = cluster;
         this.self = self;
@@ -122,11 +125,13 @@ final class ChatReplication implements PeerService {
         this.rooms = rooms;
         this.writer = writer;
         this.deletions = deletions;
+        this.health = health;
     }
 
     void start() {
         mesh.register(Chat.SERVICE, this);
         mesh.register(MajorityTime.SERVICE, time);
+        mesh.register(ChatHealth.SERVICE, health);
         comparing.start();
     }
 
@@ -276,12 +281,10 @@ final class ChatReplication implements PeerService {
         boolean equal = digest.hash().equals(hash());
         if (equal) {
             held.forEach(awaited -> awaited.keptBy(from.node()));
+            updateBacklog(from, backlog -> backlog.finishPass(digest.clock()));
         }
         synchronized (stability) {
             stability.told(from.node(), digest.complete());
-            if (equal) {
-                stability.complete(from.node(), digest.clock());
-            }
         }
         if (!equal) {
             sawDifference.set(true);
@@ -299,20 +302,22 @@ final class ChatReplication implements PeerService {
         pending.values().stream()
                 .filter(awaited -> covers(have, awaited.message()))
                 .forEach(awaited -> awaited.keptBy(from.node()));
-        boolean all = true;
         for (Map.Entry<String, RoomState.Held> theirs : have.rooms().entrySet()) {
             Room room = rooms.roomToRead(theirs.getKey());
             RoomState.Held held = theirs.getValue();
-            all &= room.lacking(held.coverage()).size() == 0;
             if (room.learnsFrom(held) && clock.witness(held.floor().stamp())) {
                 writer.offer(new HistoryWriter.Work(List.of(), () -> adopt(theirs.getKey(), held)));
             }
         }
-        if (all && have.isAboutAll()) { // of parts, an equal hash will tell when nothing is missing any more
+        updateBacklog(from, backlog -> backlog.add(have));
+    }
+
+    private void updateBacklog(PeerIdentity peer, Consumer<Backlog> news) {
+        health.update(peer.node(), news).ifPresent(stamp -> {
             synchronized (stability) {
-                stability.complete(from.node(), have.clock());
+                stability.complete(peer.node(), stamp);
             }
-        }
+        });
     }
 
     private static boolean covers(ChatGossip.Have have, ChatMessage message) {
@@ -374,9 +379,11 @@ final class ChatReplication implements PeerService {
                 if (schedule.isDue(digest, mesh.reachable()) || differs) {
                     mesh.sendToAll(MajorityTime.SERVICE, Priority.CHAT, time.report());
                     mesh.sendToAll(Chat.SERVICE, Priority.CHAT, digest.encode());
+                    health.report();
                 }
             }
             deletions.maintain();
+            health.countRound();
             LockSupport.parkNanos(COMPARE_EVERY.toNanos());
         }
     }

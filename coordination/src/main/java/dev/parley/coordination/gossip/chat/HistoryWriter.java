@@ -68,6 +68,10 @@ final class HistoryWriter implements AutoCloseable {
         return queued;
     }
 
+    boolean hasFailed() {
+        return broken.get() || history.isDamaged();
+    }
+
     boolean isIdle() {
         return waiting.isEmpty();
     }

@@ -5,6 +5,12 @@
  * disk, and only then does {@code Room} show the message to clients. {@code ChatReplication} sends the message to the
  * other nodes, and finds the messages that a node has missed. Unless the room exceeds its size in bytes, old messages
  * are deleted only when every node has them.
+ *
+ * <p><b>A difference between two nodes</b> shows in their digests. {@code PeerRepair} then exchanges inventories and
+ * missing messages, and {@code Backlog} records what has not arrived yet. From the backlogs, {@code CopyProgress}
+ * decides whether a node that began empty is ready, and whether replication has stalled.
+ *
+ * <p><b>A reader</b> resumes from a {@code ReadPosition}. {@code CatchUp} holds the stored messages that the reader lacks.
  */
 @NullMarked
 package dev.parley.coordination.gossip.chat;

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.parley.coordination.gossip.Mesh;
 import dev.parley.coordination.gossip.MeshTrio;
 import dev.parley.store.chat.ChatMessage;
+import dev.parley.store.chat.IncompleteMark;
 import dev.parley.store.chat.RoomRetention;
 import dev.parley.store.data.CountedLimit;
 import java.io.IOException;
@@ -278,6 +279,31 @@ class ChatTest {
         isLogReadable = false;
 
         assertInstanceOf(Chat.Result.Unknown.class, post("n1", "x", Chat.Acks.MAJORITY, Duration.ofMillis(500)));
+    }
+
+    @Test
+    void anEmptyNodeStaysIncompleteAcrossRestartsUntilItHasTheMessagesOfEachMember() throws IOException {
+        posted("n1", "everywhere");
+        awaitSameEverywhere();
+        trio.isolate("n3");
+        posted("n3", "only on n3");
+        kill("n2");
+        wipe(directory.resolve("n2"));
+        var incomplete = new ChatStatus(ChatStatus.State.INCOMPLETE, 0, List.of("n3"));
+
+        for (int start = 0; start < 2; start++) {
+            trio.start("n2", this::open);
+            await().until(chats.get("n2").health()::isReady);
+            assertEquals(1, history("n2").size());
+            assertEquals(incomplete, chats.get("n2").health().own());
+            await().until(() -> chats.get("n1").health().of("n2").equals(incomplete));
+            kill("n2");
+        }
+        trio.start("n2", this::open);
+        trio.heal();
+
+        await().until(() -> !new IncompleteMark(directory.resolve("n2")).isSet());
+        assertEquals(2, history("n2").size());
     }
 
     private static void wipe(Path place) throws IOException {

@@ -1,5 +1,6 @@
 package dev.parley.http.node;
 
+import dev.parley.coordination.gossip.chat.ChatHealth;
 import dev.parley.coordination.health.StatusBoard;
 import dev.parley.http.audit.AuditRoots;
 import dev.parley.http.node.config.NodeConfig;
@@ -53,6 +54,7 @@ public final class Node implements AutoCloseable {
             NodeMonitor monitor,
             ProcessParts processes,
             AuditRoots auditRoots,
+            ChatHealth chat,
             ParleyHttp http,
             CompletableFuture<Void> joined) {}
 
@@ -105,6 +107,9 @@ public final class Node implements AutoCloseable {
         if (parts.runtime().replica().isConflicted()) {
             return missing() + "; run parley doctor for advice";
         }
+        if (parts.runtime().replica().status().ready()) {
+            return "the node is copying the chat from the other members";
+        }
         return parts.runtime().replica().isJoined()
                 ? "the node has joined the cluster but has not caught up yet: " + missing()
                 : parts.state().progress().waitsFor();
@@ -121,7 +126,7 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Waits until linearizable reads and writes are served.
+     * Waits until linearizable reads and writes are served, and the node no longer waits for its first copy of the chat.
      *
      * @return false when the time ran out or the node was closed
      * @throws StartFailure when they never will be
@@ -132,7 +137,7 @@ public final class Node implements AutoCloseable {
             if (parts.joined().isCompletedExceptionally()) {
                 StartTask.result(parts.joined());
             }
-            if (parts.runtime().replica().status().ready()) {
+            if (parts.runtime().replica().status().ready() && parts.chat().isReady()) {
                 return true;
             }
             LockSupport.parkNanos(CHECK_READY_EVERY_NANOS);

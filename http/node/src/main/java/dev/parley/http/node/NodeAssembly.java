@@ -266,6 +266,7 @@ final class NodeAssembly {
                     monitor,
                     processes,
                     auditRoots,
+                    gossip.forRequests().chat().health(),
                     StartTask.result(http),
                     agreed.joined()));
         } catch (RuntimeException failure) {

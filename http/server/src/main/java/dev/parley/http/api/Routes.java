@@ -141,7 +141,8 @@ public final class Routes implements Protocol {
         LockResource locks = new LockResource(nanos, stopping, access::isRevoked);
         UnaryOperator<Problem> explained = problem ->
                 problem.type() == ProblemType.DISK_FULL ? DiskReport.explained(problem, node.facts()) : problem;
-        MemberStates members = new MemberStates(config.node(), replica, node.facts(), board);
+        MemberStates members = new MemberStates(
+                config.node(), replica, node.facts(), board, gossip.chat().health());
         ProcessWait processWait = new ProcessWait(replica, nanos, stopping);
         LongPoll longPoll = new LongPoll(replica, nanos, stopping);
         WatchService watching = new WatchService(
@@ -237,7 +238,7 @@ public final class Routes implements Protocol {
                         ofThisNode,
                         peers,
                         node.internal().secret()),
-                new VoterResource(node.facts()),
+                new VoterResource(node.facts(), members.chat()),
                 memberResource,
                 new LeaderResource(board),
                 new EventsResource(board.events(), stopping, nanos),
@@ -281,7 +282,7 @@ public final class Routes implements Protocol {
                 new ChatResource(chat),
                 new ChatPage(),
                 new ConsoleResource(),
-                new StatusResource(config, node.facts(), stopping, board));
+                new StatusResource(config, node.facts(), stopping, board, members.chat()));
     }
 
     private static void trackLimits(LimitMeters limits, GossipServices gossip, ChatService chat) {

@@ -9,6 +9,8 @@ import dev.parley.coordination.gossip.PeerIdentity;
 import dev.parley.coordination.gossip.Transport;
 import dev.parley.coordination.gossip.channel.Channels;
 import dev.parley.coordination.gossip.chat.Chat;
+import dev.parley.coordination.gossip.chat.ChatConfig;
+import dev.parley.coordination.gossip.chat.ClusterKnowledge;
 import dev.parley.coordination.gossip.group.Groups;
 import dev.parley.coordination.health.LoopSupervisor;
 import dev.parley.coordination.health.NodeReports;
@@ -401,6 +403,10 @@ public final class TestServer implements AutoCloseable {
     }
 
     public static GossipServices gossiped(String node) {
+        return gossiped(node, ClusterKnowledge.STATIC);
+    }
+
+    public static GossipServices gossiped(String node, ClusterKnowledge cluster) {
         Mesh mesh = new Mesh(
                 MeshConfig.of(
                         "test", new PeerIdentity(node, UUID.randomUUID()), System::nanoTime, new SplittableRandom(7)),
@@ -412,7 +418,13 @@ public final class TestServer implements AutoCloseable {
                 mesh,
                 Groups.open(mesh, System::nanoTime, System::currentTimeMillis, parts.part("groups")),
                 Channels.open(mesh, level -> true, System::nanoTime, System::currentTimeMillis, parts.part("channels")),
-                Chat.open(mesh, chatDirectory(), System::nanoTime, System::currentTimeMillis));
+                Chat.open(
+                        mesh,
+                        cluster,
+                        chatDirectory(),
+                        ChatConfig.DEFAULT,
+                        System::nanoTime,
+                        System::currentTimeMillis));
     }
 
     /** Closes services that were not given to a server. */

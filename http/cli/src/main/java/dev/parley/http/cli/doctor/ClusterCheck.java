@@ -36,7 +36,10 @@ public final class ClusterCheck {
         // A stalled disk has its own finding. The advice for a lost quorum would be wrong for it, and could lose
         // writes.
         boolean isStalled = DiskCheck.isStalled(status.path("disk_io"));
-        if (!ready.path("ready").asBoolean() && !isStalled) {
+        // A node that still copies the chat serves requests, and has a finding of its own.
+        boolean serves = ready.path("ready").asBoolean()
+                || ready.at("/missing/0").asText().equals("chat");
+        if (!serves && !isStalled) {
             findings.add(ReadinessCheck.explain(node, ready, status, majorityIsRunning));
         } else if (!isStalled && !isLogFull && !disk.isObject()) {
             findings.add(Diagnosis.ok(node + " serves reads and writes"));

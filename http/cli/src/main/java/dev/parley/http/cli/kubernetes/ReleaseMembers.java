@@ -65,7 +65,8 @@ final class ReleaseMembers {
 
     private List<String> remainingNodesDown() {
         Set<String> up = list("").stream()
-                .filter(member -> member.path("state").asText().equals("ready"))
+                .filter(member -> member.path("state").asText().equals("ready")
+                        && !member.at("/chat/state").asText().equals("copying"))
                 .map(member -> member.path("id").asText())
                 .collect(Collectors.toSet());
         return IntStream.range(0, release.replicas())

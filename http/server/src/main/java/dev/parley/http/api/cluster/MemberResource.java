@@ -52,7 +52,7 @@ public final class MemberResource implements Resource {
 
     public MemberResource(NodeFacts facts, MemberStates states, StatusBoard board, LongSupplier nanos) {
         this.nanos = nanos;
-        this.voterChanges = new VoterResource(facts);
+        this.voterChanges = new VoterResource(facts, states.chat());
 
         this.facts = facts;
         this.states = states;
@@ -129,6 +129,7 @@ public final class MemberResource implements Resource {
         json.name("format_level").number(member.formatLevel());
         json.name("durable_index").number(member.durable());
         states.disk(member.node()).ifPresent(disk -> DiskJson.write(json, disk));
+        ChatFinding.writeStatus(json, states.chat().of(member.node()));
         json.end();
     }
 

@@ -1,6 +1,7 @@
 package dev.parley.http.api.cluster;
 
 import dev.parley.coordination.gossip.PeerIdentity;
+import dev.parley.coordination.gossip.chat.ChatHealth;
 import dev.parley.coordination.health.DiskStatus;
 import dev.parley.coordination.health.NodeReports.Report;
 import dev.parley.coordination.health.StatusBoard;
@@ -11,7 +12,7 @@ import dev.parley.store.view.LiveMembers.LiveMember;
 import java.util.Optional;
 
 /** How each member is, as far as this node sees. */
-public record MemberStates(String self, Replica replica, NodeFacts facts, StatusBoard board) {
+public record MemberStates(String self, Replica replica, NodeFacts facts, StatusBoard board, ChatHealth chat) {
     static final String READY = "ready";
     private static final String AWAY = "away";
 

@@ -1,6 +1,7 @@
 package dev.parley.http.api.cluster;
 
 import dev.parley.coordination.failure.FailedConnection;
+import dev.parley.coordination.gossip.chat.ChatHealth;
 import dev.parley.coordination.health.DiskStatus;
 import dev.parley.coordination.health.StatusBoard;
 import dev.parley.http.api.read.ReadLevel;
@@ -34,13 +35,16 @@ public final class StatusResource implements Resource {
     private final NodeFacts facts;
     private final BooleanSupplier stopping;
     private final StatusBoard board;
+    private final ChatHealth chat;
     private final ReadinessLatch readiness = new ReadinessLatch();
 
-    public StatusResource(HttpConfig config, NodeFacts facts, BooleanSupplier stopping, StatusBoard board) {
+    public StatusResource(
+            HttpConfig config, NodeFacts facts, BooleanSupplier stopping, StatusBoard board, ChatHealth chat) {
         this.config = config;
         this.facts = facts;
         this.stopping = stopping;
         this.board = board;
+        this.chat = chat;
     }
 
     @Override
@@ -68,19 +72,26 @@ public final class StatusResource implements Resource {
         Status status = request.replica().status();
         boolean ready = !leaves() && (stale ? status.staleReady() : readiness.isReady(status) && !hasSteppedAside());
         if (!ready) {
-            throw Problem.of(ProblemType.NOT_READY, why(status))
-                    .with(json -> json.name("ready").bool(false))
-                    .with(json -> {
-                        json.name("missing").array();
-                        missing(status, stale).forEach(json::text);
-                        json.endArray();
-                    })
-                    .with(json -> json.name("zookeeper").text(facts.zookeeper().state()));
+            throw notReady(why(status), missing(status, stale));
+        }
+        if (!stale && !chat.isReady()) {
+            throw notReady("The node is still copying the chat from the other members.", List.of("chat"));
         }
         JsonWriter json = new JsonWriter(64);
         json.object().name("ready").bool(true).name("missing").array().endArray();
         facts.diskShortage().ifPresent(shortage -> DiskReport.write(json, shortage));
         return Answer.json(200, json.end());
+    }
+
+    private Problem notReady(String why, List<String> missing) {
+        return Problem.of(ProblemType.NOT_READY, why)
+                .with(json -> json.name("ready").bool(false))
+                .with(json -> {
+                    json.name("missing").array();
+                    missing.forEach(json::text);
+                    json.endArray();
+                })
+                .with(json -> json.name("zookeeper").text(facts.zookeeper().state()));
     }
 
     /** Stopping, or asked to take no new work. */

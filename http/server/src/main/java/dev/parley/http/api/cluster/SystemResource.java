@@ -1,5 +1,6 @@
 package dev.parley.http.api.cluster;
 
+import dev.parley.coordination.gossip.chat.ChatStatus;
 import dev.parley.coordination.health.StatusBoard;
 import dev.parley.coordination.health.Subsystems;
 import dev.parley.coordination.plugin.PluginStatus;
@@ -71,7 +72,8 @@ public final class SystemResource implements Resource {
 
     /**
      * {@code critical} when writes through this node are refused, {@code degraded} when a member or a voter is not well, or when they wait, as they do
-     * for a second when another node's ZooKeeper has to lead. A stored secret that this node cannot open also makes it {@code degraded}.
+     * for a second when another node's ZooKeeper has to lead. A stored secret that this node cannot open also makes it {@code degraded},
+     * and so does a member whose chat is not current.
      */
     private Answer health(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
@@ -83,7 +85,10 @@ public final class SystemResource implements Resource {
             }
         });
         Optional<VoterCount> voters = states.facts().voters().count();
+        Optional<ChatFinding> ownChat = ChatFinding.of(states.chat().own());
         boolean well = nodes.values().stream().allMatch(MemberStates.READY::equals)
+                && ownChat.isEmpty()
+                && nodes.keySet().stream().map(states.chat()::of).allMatch(ChatStatus.CURRENT::equals)
                 && voters.map(count -> count.missing().isEmpty()).orElse(true);
         SecretHealth.Summary stored = secrets.summary();
         Replica.Status own = request.replica().status();
@@ -95,9 +100,13 @@ public final class SystemResource implements Resource {
                 refusesWrites ? "critical" : own.ready() && well && stored.unopenable() == 0 ? "healthy" : "degraded";
         JsonWriter json = new JsonWriter(256);
         json.object().name("status").text(status).name("nodes").array();
-        nodes.forEach((node, state) ->
-                json.object().name("id").text(node).name("state").text(state).end());
+        nodes.forEach((node, state) -> {
+            json.object().name("id").text(node).name("state").text(state);
+            ChatFinding.writeStatus(json, states.chat().of(node));
+            json.end();
+        });
         json.endArray();
+        ownChat.ifPresent(finding -> finding.writeTo(json));
         voters.ifPresent(count -> VoterJson.write(json, count, request.replica(), states.facts()));
         stored.writeTo(json);
         json.name("last_check").text(Times.format(board.lookedAtMillis()));

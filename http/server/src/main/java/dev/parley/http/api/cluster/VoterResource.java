@@ -1,5 +1,7 @@
 package dev.parley.http.api.cluster;
 
+import dev.parley.coordination.gossip.chat.ChatHealth;
+import dev.parley.coordination.gossip.chat.ChatStatus;
 import dev.parley.coordination.zookeeper.voters.VoterChange;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.cluster.Voters.ChangeResult;
@@ -24,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /** {@code /v1/members/<id>:promote}, {@code :demote} and {@code :replace}: changes of the voters. */
 public final class VoterResource implements Resource {
@@ -32,9 +35,11 @@ public final class VoterResource implements Resource {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final NodeFacts facts;
+    private final ChatHealth chat;
 
-    public VoterResource(NodeFacts facts) {
+    public VoterResource(NodeFacts facts, ChatHealth chat) {
         this.facts = facts;
+        this.chat = chat;
     }
 
     @Override
@@ -93,9 +98,18 @@ public final class VoterResource implements Resource {
         if (request.hasHeader("Parley-Fence")) {
             throw Problem.header("Parley-Fence", "Changing the voters does not support the Parley-Fence header.");
         }
-        Duration left = timeout.minus(change.promoted()
-                .map(node -> awaitRegistration(request.replica(), node, timeout.dividedBy(2)))
-                .orElse(Duration.ZERO));
+        // A new node serves a moment before it has registered, and a script may promote it at once.
+        Duration left = timeout.minus(waitWhile(
+                () -> change.promoted()
+                                .filter(node -> isRegistering(request.replica(), node))
+                                .isPresent()
+                        || unfinishedCopy(change).isPresent(),
+                timeout.dividedBy(2)));
+        unfinishedCopy(change).ifPresent(copy -> {
+            throw Problem.of(
+                    ProblemType.VOTER_CHANGE_REFUSED,
+                    "The new voter is not ready, because " + copy.what() + ". Repeat the request later.");
+        });
         try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), left).open(request.replica())) {
             change.promoted().ifPresent(node -> requireMember(read.view(), node));
             // A voter keeps its seat when its registration is removed.
@@ -118,10 +132,19 @@ public final class VoterResource implements Resource {
         }
     }
 
-    /** A new node is ready a moment before it has registered, and a script may promote it at once. Returns the time spent waiting. */
-    private Duration awaitRegistration(Replica replica, String node, Duration limit) {
+    /** An operator discards the old voter's disk after a replacement, so the new voter must have the chat by then. */
+    private Optional<ChatFinding> unfinishedCopy(VoterChange change) {
+        return change.promoted()
+                .filter(node -> change.demoted().isPresent())
+                .map(chat::of)
+                .filter(status -> status.state() == ChatStatus.State.COPYING)
+                .flatMap(ChatFinding::of);
+    }
+
+    /** Returns the time spent waiting. */
+    private static Duration waitWhile(BooleanSupplier condition, Duration limit) {
         Duration waited = Duration.ZERO;
-        while (waited.plus(POLL_INTERVAL).compareTo(limit) <= 0 && isRegistering(replica, node)) {
+        while (waited.plus(POLL_INTERVAL).compareTo(limit) <= 0 && condition.getAsBoolean()) {
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             waited = waited.plus(POLL_INTERVAL);
         }

@@ -5,9 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.coordination.gossip.chat.ChatPosition;
+import dev.parley.http.api.access.RightsMatrix;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.SseClient;
 import dev.parley.http.server.TestServer;
+import dev.parley.store.chat.Author;
+import dev.parley.store.chat.ChatId;
+import dev.parley.store.chat.Coverage;
+import dev.parley.store.chat.ReadPosition;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -121,6 +127,61 @@ class ChatResourceTest {
             assertEquals("two", events.next().data().get("text").asText());
             post("stream", "three");
             assertEquals("three", events.next().data().get("text").asText());
+        }
+    }
+
+    @Test
+    void aStreamThatBreaksWhileItCatchesUpResumesAfterItsLastEvent() {
+        String last = server.get("/v1/chat/rooms/broken/messages")
+                .json()
+                .get("position")
+                .asText();
+        List<String> texts = List.of("one", "two", "three");
+        texts.forEach(text -> post("broken", text));
+
+        for (String text : texts) {
+            try (SseClient events = SseClient.open(server, "/v1/chat/rooms/broken/events", "Last-Event-ID: " + last)) {
+                SseClient.Message message = events.next();
+                assertEquals(text, message.data().get("text").asText());
+                last = message.id();
+            }
+        }
+    }
+
+    @Test
+    void aStreamAndAListingReportAMessageThatAPositionHasSkipped() {
+        long stamp = post("gap", "skipped").get("stamp").asLong();
+        post("gap", "next");
+        String position = new ChatPosition.Seen(
+                        new ReadPosition(new ChatId(stamp, new Author("z", 0)), new Coverage(), 0, 0))
+                .text();
+
+        assertTrue(server.get("/v1/chat/rooms/gap/messages?after=" + position)
+                .json()
+                .get("gap")
+                .asBoolean());
+        try (SseClient events = SseClient.open(server, "/v1/chat/rooms/gap/events?after=" + position)) {
+            assertEquals("gap", events.next().name());
+            assertEquals("next", events.next().data().get("text").asText());
+        }
+    }
+
+    @Test
+    void aMessageRecordsWhoseCredentialsSentIt() {
+        try (var secured = TestServer.start()) {
+            secured.node().useNewestFormat();
+            var users = new RightsMatrix(secured);
+            users.prepareFor("root");
+            secured.post(
+                    "/v1/chat/rooms/app1/messages",
+                    "{\"user\":\"ann\",\"text\":\"x\"}",
+                    "Authorization: Bearer " + users.token("app_inside"));
+
+            JsonNode message = users.done("root", "GET /v1/chat/rooms/app1/messages")
+                    .json()
+                    .at("/messages/0");
+            assertEquals("ann", message.path("user").asText());
+            assertEquals("app_inside", message.path("authenticated_user").asText());
         }
     }
 

@@ -1,0 +1,158 @@
+package dev.parley.coordination.gossip.chat;
+
+import dev.parley.coordination.gossip.LinkType;
+import dev.parley.coordination.gossip.Mesh;
+import dev.parley.coordination.gossip.PeerIdentity;
+import dev.parley.coordination.gossip.PeerService;
+import dev.parley.coordination.gossip.Priority;
+import dev.parley.store.chat.IncompleteMark;
+import dev.parley.store.data.Bytes;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps this node's {@link ChatStatus} up to date, and exchanges it with the peers, so that an operator may ask any node. The reports have
+ * a service of their own, which nodes of earlier releases ignore. Thread-safe.
+ */
+public final class ChatHealth implements PeerService {
+    private static final Logger LOG = LoggerFactory.getLogger(ChatHealth.class);
+
+    static final int SERVICE = 20;
+
+    private record Report(PeerIdentity from, ChatStatus status) {}
+
+    private final Mesh mesh;
+    private final ClusterKnowledge cluster;
+    private final IncompleteMark mark;
+    private final BooleanSupplier hasFailed;
+    private final CopyProgress progress;
+    private final Map<String, Report> reports = new ConcurrentHashMap<>();
+
+    // Probes read these fields without the lock, whose holder may wait for a room on a stalled disk.
+    private volatile ChatStatus own;
+    private volatile boolean isComplete;
+    private volatile boolean wasReady;
+    private volatile boolean hasJudged;
+
+    /** Confined to the thread that calls {@link #countRound}. */
+    private boolean isMarked;
+
+    ChatHealth(Mesh mesh, ClusterKnowledge cluster, Rooms rooms, IncompleteMark mark, BooleanSupplier hasFailed) {
+        this.mesh = mesh;
+        this.cluster = cluster;
+        this.mark = mark;
+        this.hasFailed = hasFailed;
+        this.isMarked = mark.isSet();
+        this.isComplete = !isMarked;
+        this.own = isMarked ? new ChatStatus(ChatStatus.State.COPYING, 0, List.of()) : ChatStatus.CURRENT;
+        this.progress = new CopyProgress(
+                isComplete, (room, theirs) -> rooms.roomToRead(room).lacking(theirs));
+    }
+
+    /** Reports {@code CURRENT} for a member that is unreachable or runs an earlier release. */
+    public ChatStatus of(String node) {
+        if (node.equals(mesh.self().node())) {
+            return own();
+        }
+        Report report = reports.get(node);
+        return report == null || mesh.suspected().contains(node) ? ChatStatus.CURRENT : report.status();
+    }
+
+    public ChatStatus own() {
+        // A node that turns out to be alone should not wait for the next round.
+        if (!isComplete && !hasJudged && cluster.knowsMembers()) {
+            judge();
+        }
+        return own;
+    }
+
+    /** Whether the node has finished its first copy. */
+    boolean isComplete() {
+        return own().equals(ChatStatus.CURRENT) || isComplete;
+    }
+
+    /** Call this only while the rest of the node is ready. Once true, it stays true, even if a member returns with more to copy. */
+    public boolean isReady() {
+        if (own().state() != ChatStatus.State.COPYING) {
+            wasReady = true;
+        }
+        return wasReady;
+    }
+
+    /** Applies news from a peer, and returns {@link Backlog#completeUpTo}. */
+    OptionalLong update(String peer, Consumer<Backlog> news) {
+        boolean knowsMembers = cluster.knowsMembers();
+        synchronized (this) {
+            news.accept(progress.of(peer));
+            if (knowsMembers) {
+                judge();
+            }
+            return progress.of(peer).completeUpTo();
+        }
+    }
+
+    void countRound() {
+        if (cluster.knowsMembers()) {
+            synchronized (this) {
+                progress.countRound(mesh.peers(), mesh.suspected());
+                judge();
+            }
+        }
+        if (isMarked && isComplete) {
+            isMarked = false;
+            mark.clear();
+        }
+    }
+
+    private synchronized void judge() {
+        Set<String> peers = mesh.peers();
+        if (mesh.isClosed()) {
+            return;
+        }
+        ChatStatus copy = progress.judge(peers, mesh.suspected());
+        ChatStatus before = own;
+        isComplete = progress.isComplete();
+        own = hasFailed.getAsBoolean() ? new ChatStatus(ChatStatus.State.FAILED, 0, List.of()) : copy;
+        hasJudged = true;
+        if (own.state() == ChatStatus.State.STALLED && before.state() != own.state()) {
+            LOG.atWarn()
+                    .addKeyValue("peers", own.waitingFor())
+                    .addKeyValue("missing", own.missing())
+                    .log("the chat has stopped replicating to this node");
+        }
+        if (!own.equals(before)) {
+            report();
+        }
+    }
+
+    /** A report can be lost or overtaken, so it is repeated with each digest. */
+    void report() {
+        mesh.sendToAll(SERVICE, Priority.CONTROL, own.encode());
+    }
+
+    @Override
+    public void received(PeerIdentity from, Bytes message) {
+        reports.put(from.node(), new Report(from, ChatStatus.decode(message)));
+    }
+
+    @Override
+    public void connected(PeerIdentity peer, LinkType lane) {
+        reports.computeIfPresent(peer.node(), (node, report) -> report.from().equals(peer) ? report : null);
+        if (lane == LinkType.CONTROL) {
+            mesh.send(peer.node(), SERVICE, Priority.CONTROL, own.encode());
+        }
+    }
+
+    @Override
+    public synchronized void removed(String node) {
+        reports.remove(node);
+        progress.remove(node);
+    }
+}
