@@ -424,6 +424,12 @@
   # A path, PARLEY_LOGGING_FILE
   #file:
 
+  # The lowest level that is logged: error, warn, info, debug or trace. Further items such as Learner=debug or
+  # org.apache.zookeeper=debug apply to one logger or package. No level logs values, tokens or secrets. Default:
+  # info.
+  # A list, PARLEY_LOGGING_LEVEL
+  #level:
+
   # The log format: text for lines of key=value pairs, or json for one JSON object per line.
   # Text or json, PARLEY_LOGGING_FORMAT
   #format: text

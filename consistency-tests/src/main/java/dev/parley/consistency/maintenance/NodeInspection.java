@@ -17,6 +17,13 @@ final class NodeInspection {
     /** Only a sample after a full collection shows the live heap, and {@link ResourceTrend} needs one in each third of a run. */
     private static final int SAMPLES_PER_COLLECTION = ResourceTrend.SAMPLES_MIN / 3;
 
+    /** The errors that ZooKeeper logs in a healthy cluster whose nodes restart. */
+    private static final List<String> HARMLESS_ERRORS = List.of(
+            // A client has given up a slow handshake.
+            "Unsuccessful handshake with session",
+            // A former leader has returned with an uncommitted proposal, which only a snapshot removes.
+            "fall back to use snapshot");
+
     private final MaintenanceSite site;
     private final ResourceTrend threads = new ResourceTrend("threads", 15);
     private final ResourceTrend descriptors = new ResourceTrend("descriptors", 30);
@@ -80,6 +87,7 @@ final class NodeInspection {
     static List<Finding> loggedErrors(List<Machine> nodes) {
         return nodes.stream()
                 .flatMap(node -> node.searchLog("level=ERROR").stream()
+                        .filter(line -> HARMLESS_ERRORS.stream().noneMatch(line::contains))
                         .limit(1)
                         .map(line -> new Finding("logged-error", "", node.name() + " logged an error: " + line)))
                 .toList();

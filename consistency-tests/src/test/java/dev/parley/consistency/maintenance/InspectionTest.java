@@ -56,5 +56,6 @@ final class InspectionTest {
     void aLoggedErrorCountsButAWarningDoesNot() {
         assertEquals(1, errorsIn("level=ERROR node=n1 msg=failed"));
         assertEquals(0, errorsIn("level=WARN node=n1 msg=slow"));
+        assertEquals(0, errorsIn("level=ERROR node=n1 msg=\"Unsuccessful handshake with session 0x0\""));
     }
 }

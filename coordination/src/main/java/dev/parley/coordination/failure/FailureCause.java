@@ -1,6 +1,7 @@
 package dev.parley.coordination.failure;
 
 import java.io.EOFException;
+import java.net.BindException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketException;
@@ -100,6 +101,7 @@ public enum FailureCause {
             case UnresolvedAddressException unknown -> UNKNOWN_HOST;
             case NoRouteToHostException unreachable -> TIMEOUT;
             case ConnectException refused -> REFUSED;
+            case BindException local -> OTHER;
             case SocketException reset -> CLOSED;
             case EOFException end -> CLOSED;
             default -> type.equals("EndOfStreamException") ? CLOSED : OTHER;

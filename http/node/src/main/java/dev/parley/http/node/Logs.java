@@ -15,17 +15,19 @@ import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.util.FileSize;
+import dev.parley.coordination.failure.ConnectionFailures;
+import dev.parley.http.node.config.LogLevels;
 import dev.parley.http.node.config.LogSettings;
-import dev.parley.http.node.runtime.CuratorLines;
 import dev.parley.http.node.runtime.LogLines;
+import dev.parley.http.node.runtime.LogScreen;
 import dev.parley.http.node.runtime.QueuedAppender;
-import dev.parley.http.node.runtime.QuorumLines;
 import dev.parley.store.disk.DiskCalls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /** Where log lines go: nowhere until a node opens its file, but for what is wrong, which goes to standard error. */
@@ -36,17 +38,9 @@ public final class Logs extends ContextAwareBase implements Configurator {
     /** The system property that is true when the jar runs ZooKeeper's own main class instead of a node. */
     private static final String ZOOKEEPER_ONLY = "parley.zookeeper-only";
 
-    /** Libraries that talk much; only what is wrong is of interest. */
-    private static final List<String> LOUD =
-            List.of("org.apache.zookeeper", "org.apache.curator", "org.eclipse.jetty", "io.javalin", "io.netty");
-
-    /** Say once a second, with a stack, that the server of this node has no quorum; the node's events say it once. */
-    private static final List<String> REPETITIVE =
-            List.of("org.apache.zookeeper.server.NIOServerCnxn", "org.apache.zookeeper.ClientCnxn");
-
-    /** Warn at each start of settings that are as they are meant to be. */
-    private static final List<String> PEDANTIC =
-            List.of("org.apache.zookeeper.server.ServerCnxnFactory", "org.apache.curator.CuratorZookeeperClient");
+    /** A separate server has no node that reports its elections and lost connections, so the server's own lines must stay. */
+    private static final List<String> LEVELS_OF_SEPARATE_SERVER =
+            List.of("warn", "org.apache.zookeeper.server.quorum=debug");
 
     /** Found by the logging library when the first logger is asked for. */
     @Override
@@ -54,21 +48,19 @@ public final class Logs extends ContextAwareBase implements Configurator {
         var stderr = new ConsoleAppender<ILoggingEvent>();
         stderr.setTarget("System.err");
         start(context, stderr, new LogLines("-", false));
-        attach(context, stderr, Level.WARN);
-        if (Boolean.getBoolean(ZOOKEEPER_ONLY)) {
-            showQuorum(context, stderr);
+        boolean isSeparateServer = Boolean.getBoolean(ZOOKEEPER_ONLY);
+        // Commands report a failed connection to ZooKeeper in their own words.
+        List<String> levels = isSeparateServer ? LEVELS_OF_SEPARATE_SERVER : List.of("warn", "ClientCnxn=error");
+        attach(context, stderr, LogLevels.parse(levels), Optional.empty());
+        if (isSeparateServer) {
+            context.getLogger("org.apache.zookeeper").setLevel(Level.WARN);
+            context.getLogger("org.apache.zookeeper.server.quorum.QuorumPeer").setLevel(Level.INFO);
         }
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
 
-    /** A separate server has no node that reports its elections and lost connections, so the server's own lines must stay. */
-    private static void showQuorum(LoggerContext context, Appender<ILoggingEvent> appender) {
-        appender.clearAllFilters();
-        context.getLogger("org.apache.zookeeper.server.quorum.QuorumPeer").setLevel(Level.INFO);
-    }
-
     /** From here on, the lines of this process pass through a queue to where the node's configuration says. */
-    static void open(LogSettings logging, String node, DiskCalls calls) {
+    static void open(LogSettings logging, String node, DiskCalls calls, ConnectionFailures failures) {
         LoggerContext context = context();
         context.reset();
         OutputStreamAppender<ILoggingEvent> target = file(context, logging);
@@ -76,7 +68,7 @@ public final class Logs extends ContextAwareBase implements Configurator {
         var queued = new QueuedAppender(new LogLines(node, logging.json()), target, calls);
         queued.setContext(context);
         queued.start();
-        attach(context, queued, Level.INFO);
+        attach(context, queued, logging.levels(), Optional.of(failures));
     }
 
     /** Another thread may be initializing the library, which holds this lock, and until then its factory is another one. */
@@ -95,15 +87,23 @@ public final class Logs extends ContextAwareBase implements Configurator {
         appender.start();
     }
 
-    private static void attach(LoggerContext context, Appender<ILoggingEvent> appender, Level level) {
-        appender.addFilter(new QuorumLines());
-        appender.addFilter(new CuratorLines());
+    /** Only Parley's own loggers go below info, because the debug output of libraries, including those of plug-ins, quotes data. */
+    private static void attach(
+            LoggerContext context,
+            Appender<ILoggingEvent> appender,
+            LogLevels levels,
+            Optional<ConnectionFailures> failures) {
+        var screen = new LogScreen(appender, levels, failures, System::nanoTime);
+        screen.setContext(context);
+        screen.start();
+        Level lowest = Level.convertAnSLF4JLevel(levels.lowest());
+        boolean isVerbose = !lowest.isGreaterOrEqual(Level.INFO);
         Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
-        root.setLevel(level);
-        root.addAppender(appender);
-        LOUD.forEach(name -> context.getLogger(name).setLevel(Level.WARN));
-        REPETITIVE.forEach(name -> context.getLogger(name).setLevel(Level.ERROR));
-        PEDANTIC.forEach(name -> context.getLogger(name).setLevel(Level.ERROR));
+        root.setLevel(isVerbose ? Level.INFO : lowest);
+        root.addAppender(screen);
+        context.getLogger("dev.parley").setLevel(isVerbose ? lowest : null);
+        // The status needs ZooKeeper's warnings even if the log does not show them.
+        LogScreen.LIBRARIES.forEach(name -> context.getLogger(name).setLevel(isVerbose ? Level.INFO : Level.WARN));
     }
 
     private static OutputStreamAppender<ILoggingEvent> file(LoggerContext context, LogSettings logging) {

@@ -69,6 +69,7 @@ final class NodeAssembly {
     private final HttpPort port;
     private final NodeEnvironment environment;
     private final NodeRuntime runtime;
+    private final FormatLevelLog formatLevels = new FormatLevelLog();
 
     NodeAssembly(NodeConfig config, String version, NodeEnvironment environment) {
         this.config = config;
@@ -105,7 +106,7 @@ final class NodeAssembly {
         var disk = runtime.own(new DiskMonitor(directory.fileKinds(), environment.nanos()));
         NodeIdentity identity = directory.identity();
         String id = identity.node(config.nodeId(), environment.secrets());
-        Logs.open(config.logging(), id, disk.callsOf(FileKind.LOG));
+        Logs.open(config.logging(), id, disk.callsOf(FileKind.LOG), runtime.failures());
         LOG.atInfo()
                 .addKeyValue("version", version)
                 .addKeyValue("data", directory.path())
@@ -158,6 +159,7 @@ final class NodeAssembly {
         var server = new NodeServer(setup, runtime.faults());
         var storeFiles = new StoreFiles(config.dataDirectory(), environment.nanos());
         storeFiles.whenOpen(view -> {
+            formatLevels.observe(view);
             // Tables that were restored from a backup come without the mark.
             if (Access.state(view).mode() == Access.Mode.ENFORCE) {
                 mark.set(true);
@@ -334,6 +336,8 @@ final class NodeAssembly {
                 board,
                 working,
                 runtime.loops(),
+                runtime.failures(),
+                formatLevels,
                 environment));
     }
 

@@ -2,6 +2,8 @@ package dev.parley.http.node;
 
 import dev.parley.coordination.event.Event;
 import dev.parley.coordination.event.EventLog;
+import dev.parley.coordination.failure.ConnectionFailures;
+import dev.parley.coordination.failure.FailedConnection.Port;
 import dev.parley.coordination.gossip.Mesh;
 import dev.parley.coordination.gossip.PeerIdentity;
 import dev.parley.coordination.gossip.RepeatSchedule;
@@ -74,6 +76,7 @@ final class NodeMonitor implements AutoCloseable {
     private String failing = "";
     private int looksWithoutNews;
     private boolean diskShort;
+    private boolean wasConnected;
 
     /**
      * @param working whether each part of the node works at the moment of the question
@@ -89,6 +92,8 @@ final class NodeMonitor implements AutoCloseable {
             StatusBoard board,
             Map<String, BooleanSupplier> working,
             LoopSupervisor supervised,
+            ConnectionFailures failures,
+            FormatLevelLog formatLevels,
             NodeEnvironment ambient) {}
 
     /** What was read of the agreed state, and where that was. */
@@ -180,8 +185,18 @@ final class NodeMonitor implements AutoCloseable {
         }
     }
 
+    /** ZooKeeper reports only its failed attempts, so a new connection stands for the successful ones. */
+    private void forgetZooKeeperFailures() {
+        boolean isConnected = parts.facts().zookeeper().state().equals("connected");
+        if (isConnected && !wasConnected) {
+            List.of(Port.ELECTION, Port.QUORUM, Port.CLIENT).forEach(parts.failures()::succeeded);
+        }
+        wasConnected = isConnected;
+    }
+
     private void look(boolean round) {
         observe(false);
+        forgetZooKeeperFailures();
         Position before = agreed.position();
         Optional<List<LiveMember>> members = agreedMembers();
         boolean isNews = life.get() != NodeLife.SERVING || !agreed.position().equals(before);
@@ -223,6 +238,7 @@ final class NodeMonitor implements AutoCloseable {
     }
 
     private void follow(StateView view) {
+        parts.formatLevels().observe(view);
         List<Event> news = parts.board().follow(view).stream()
                 .filter(parts.board().events()::isNews)
                 .toList();

@@ -16,7 +16,7 @@ class LogsTest {
     public static void main(String[] arguments) {
         LoggerFactory.getLogger("org.apache.zookeeper.server.quorum.QuorumPeer").info("LEADING");
         LoggerFactory.getLogger("org.apache.zookeeper.server.quorum.LearnerHandler")
-                .warn("GOODBYE");
+                .warn("******* GOODBYE");
     }
 
     @ParameterizedTest

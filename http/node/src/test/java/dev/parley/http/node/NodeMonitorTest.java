@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.parley.coordination.event.Event;
 import dev.parley.coordination.event.EventLog;
+import dev.parley.coordination.failure.ConnectionFailures;
 import dev.parley.coordination.gossip.Mesh;
 import dev.parley.coordination.gossip.MeshConfig;
 import dev.parley.coordination.gossip.PeerIdentity;
@@ -63,6 +64,8 @@ final class NodeMonitorTest {
                 new StatusBoard(events, new NodeReports(System::nanoTime), Subsystems.starting(List.of(parts))),
                 Map.of(),
                 new LoopSupervisor(System::nanoTime),
+                new ConnectionFailures(System::nanoTime),
+                new FormatLevelLog(),
                 NodeEnvironment.real()));
     }
 

@@ -479,6 +479,13 @@ public enum Setting {
             "The number of output files to keep for each process, from 1 to 1000."),
     LOGGING_FILE(
             "logging.file", SettingType.PATH, "", "The log file, or - for standard error. Default: <data>/parley.log."),
+    LOGGING_LEVEL(
+            "logging.level",
+            SettingType.LOG_LEVELS,
+            "",
+            "The lowest level that is logged: error, warn, info, debug or trace. Further items such as"
+                    + " Learner=debug or org.apache.zookeeper=debug apply to one logger or package. No level logs"
+                    + " values, tokens or secrets. Default: info."),
     LOGGING_FORMAT(
             "logging.format",
             SettingType.FORMAT,

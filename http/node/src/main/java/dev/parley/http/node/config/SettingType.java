@@ -38,6 +38,7 @@ enum SettingType {
     BYTES("bytes", "a whole number with a unit, such as 512B, 64KiB, 64MiB or 1GiB"),
     COUNT("a number", "a whole number from 1 to 1000000000"),
     FORMAT("text or json", "text or json"),
+    LOG_LEVELS("a list", "error, warn, info, debug or trace, or a list such as info,Learner=debug"),
     TLS_MODE("accept, prefer or require", "accept, prefer or require"),
     DEMAND("optional or required", "optional or required"),
     AUDIT_LEVEL("changes, writes or all", "changes, writes or all"),
@@ -83,6 +84,7 @@ enum SettingType {
                 || this == PROXY_EXCEPTIONS
                 || this == HEADERS
                 || this == OPEN_ROUTES
+                || this == LOG_LEVELS
                 || this == COMMANDS;
     }
 
@@ -115,6 +117,7 @@ enum SettingType {
             case DEMAND -> value.equals("optional") || value.equals("required");
             case AUDIT_LEVEL -> AuditLevel.named(value).isPresent();
             case WHEN_FULL -> value.equals("drop") || value.equals("refuse");
+            case LOG_LEVELS -> LogLevels.isItem(value);
             case FORMAT -> value.equals("text") || value.equals("json");
         };
     }
@@ -162,6 +165,7 @@ enum SettingType {
                     DURATION,
                     BYTES,
                     FORMAT,
+                    LOG_LEVELS,
                     AUDIT_LEVEL,
                     WHEN_FULL,
                     DEMAND,

@@ -2,27 +2,30 @@ package dev.parley.http.node.runtime;
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
-import ch.qos.logback.core.filter.Filter;
-import ch.qos.logback.core.spi.FilterReply;
 import java.util.Map;
 import java.util.Set;
 
 /**
- * Leaves out the errors that Curator logs when a reconnection or a shutdown overtakes a recipe's request. These errors need no operator:
+ * Recognizes the errors that Curator logs when a reconnection or a shutdown overtakes a recipe's request. These errors need no operator:
  * the recipes start over after a reconnection, and their ephemeral znodes end with the session. {@code NodeMonitor} logs the outage itself.
  */
-public final class CuratorLines extends Filter<ILoggingEvent> {
+final class CuratorLines {
     /** The names and numbers of ZooKeeper's result codes that lead to a reconnection. */
     private static final Map<String, Integer> LOST_CONNECTION =
             Map.of("ConnectionLoss", -4, "SessionExpired", -112, "SessionMoved", -118);
 
     private static final Set<String> CLOSED = Set.of("Client is not started", "Expected state [STARTED] was [STOPPED]");
 
-    @Override
-    public FilterReply decide(ILoggingEvent event) {
-        boolean isRoutine = event.getLoggerName().startsWith("org.apache.curator.")
-                && (isLostConnection(event) || isLatchReset(event) || isShutdown(event));
-        return isRoutine ? FilterReply.DENY : FilterReply.NEUTRAL;
+    private CuratorLines() {}
+
+    static boolean isRoutine(ILoggingEvent event) {
+        return event.getLoggerName().startsWith("org.apache.curator.")
+                && (isLostConnection(event) || isLatchReset(event) || isShutdown(event) || isShortSession(event));
+    }
+
+    /** Curator warns at each start, although the two timeouts are as intended. */
+    private static boolean isShortSession(ILoggingEvent event) {
+        return message(event).contains("is less than connection timeout");
     }
 
     /** Curator reports a failed request either with its exception or with its result code. */

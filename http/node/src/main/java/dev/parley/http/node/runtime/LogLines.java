@@ -61,8 +61,10 @@ public final class LogLines extends EncoderBase<ILoggingEvent> {
         }
         IThrowableProxy thrown = event.getThrowableProxy();
         if (thrown != null) {
-            fields.put("error", thrown.getClassName() + ": " + thrown.getMessage());
-            fields.put("stack", ThrowableProxyUtil.asString(thrown).strip());
+            fields.put("error", QuotedData.removeFrom(thrown.getClassName() + ": " + thrown.getMessage()));
+            fields.put(
+                    "stack",
+                    QuotedData.removeFrom(ThrowableProxyUtil.asString(thrown).strip()));
         }
         return fields;
     }

@@ -1,67 +1,92 @@
 package dev.parley.http.node.runtime;
 
-import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
-import ch.qos.logback.core.filter.Filter;
-import ch.qos.logback.core.spi.FilterReply;
-import java.util.Set;
+import ch.qos.logback.classic.spi.ThrowableProxy;
+import dev.parley.coordination.failure.FailedConnection.Port;
+import dev.parley.coordination.failure.FailureCause;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leaves out what ZooKeeper's servers log as warnings and errors whenever one of them starts or stops: that a connection ended, or that
- * nobody listens yet. The node's own lines tell who comes and goes. Other obstacles stay, such as a name that is not found.
+ * Recognizes the warnings and errors that ZooKeeper logs whenever a server starts or stops, and those that report a failed attempt to
+ * connect. A line that is not listed here keeps its level.
  */
-public final class QuorumLines extends Filter<ILoggingEvent> {
-    private static final String SERVERS = "org.apache.zookeeper.server.quorum.";
+final class QuorumLines {
+    private static final String ZOOKEEPER = "org.apache.zookeeper.";
+    private static final String SERVERS = ZOOKEEPER + "server.quorum.";
 
-    /** These warn of each of their steps. */
-    private static final Set<String> TALKATIVE = Set.of(
-            SERVERS + "Learner", SERVERS + "LearnerHandler", SERVERS + "QuorumCnxManager", SERVERS + "QuorumPeer");
+    /** The beginnings of routine messages. */
+    private static final List<String> ROUTINE = List.of(
+            "******* GOODBYE",
+            "Interrupting SendWorker",
+            "Send worker leaving thread",
+            "PeerState set to LOOKING",
+            "QuorumPeer main thread exited",
+            "Restarting Leader Election",
+            "Suggested leader",
+            "maxCnxns is not configured",
+            // Parley stores the voters itself.
+            "configFilename is null",
+            // A follower expects 0x1 for the first proposal after each synchronization.
+            "Got zxid 0x{} expected 0x{}",
+            // Healthy servers log this while they catch up. DigestMismatchCounter reports real cases.
+            "First digest mismatch",
+            // A request may arrive while the server closes its connections for an election.
+            "channelRead() on a closed",
+            "CancelledKeyException causing close");
 
-    private static final Set<String> ENDS = Set.of(
-            "java.io.EOFException",
-            "java.lang.InterruptedException",
-            "java.net.ConnectException",
-            "java.net.SocketException");
+    /** ZooKeeper reports these failures only to its log. The address is the last argument of each line. */
+    private static final Map<String, Port> ATTEMPTS = Map.of(
+            "Cannot open channel to", Port.ELECTION,
+            "Cannot open secure channel to", Port.ELECTION,
+            "Failed connect to", Port.QUORUM,
+            "Session 0x{} for server {}", Port.CLIENT);
 
-    @Override
-    public FilterReply decide(ILoggingEvent event) {
-        if (isCounterRollover(event.getThrowableProxy()) || isFalseAlarm(event)) {
-            return FilterReply.DENY;
+    record FailedAttempt(Port port, String address, Throwable thrown) {}
+
+    private QuorumLines() {}
+
+    static Optional<FailedAttempt> failedAttempt(ILoggingEvent event) {
+        Object[] arguments = event.getArgumentArray();
+        if (!event.getLoggerName().startsWith(ZOOKEEPER)
+                || arguments == null
+                || arguments.length == 0
+                || !(event.getThrowableProxy() instanceof ThrowableProxy thrown)) {
+            return Optional.empty();
+        }
+        // Java prints an address as name/ip:port, where the name may be empty.
+        String address = String.valueOf(arguments[arguments.length - 1]).replaceFirst("^/|/.*(?=:\\d+$)", "");
+        return ATTEMPTS.entrySet().stream()
+                .filter(attempt -> String.valueOf(event.getMessage()).startsWith(attempt.getKey()))
+                .findFirst()
+                .map(attempt -> new FailedAttempt(attempt.getValue(), address, thrown.getThrowable()));
+    }
+
+    static boolean isRoutine(ILoggingEvent event) {
+        String logger = event.getLoggerName();
+        if (!logger.startsWith(ZOOKEEPER)) {
+            return false;
         }
         // A follower's sending thread reports the end of its connection as a severe error, through another logger.
-        if (!event.getLoggerName().startsWith(SERVERS) && !event.getThreadName().startsWith("LearnerSender")) {
-            return FilterReply.NEUTRAL;
-        }
-        IThrowableProxy thrown = event.getThrowableProxy();
-        boolean usual = thrown == null
-                ? TALKATIVE.contains(event.getLoggerName()) && event.getLevel() != Level.ERROR
-                : isEndOfConnection(event);
-        return usual ? FilterReply.DENY : FilterReply.NEUTRAL;
+        boolean isAboutConnections = logger.startsWith(SERVERS)
+                || logger.contains("Cnxn")
+                || event.getThreadName().startsWith("LearnerSender");
+        return ROUTINE.stream().anyMatch(String.valueOf(event.getMessage())::startsWith)
+                || isCounterRollover(event.getThrowableProxy())
+                || (isAboutConnections
+                        && event.getThrowableProxy() instanceof ThrowableProxy thrown
+                        && isEndOfConnection(thrown.getThrowable()));
     }
 
-    private static boolean isFalseAlarm(ILoggingEvent event) {
-        String message = String.valueOf(event.getMessage());
-        return switch (event.getLoggerName()) {
-            // This error quotes users' data, and healthy servers log it too. DigestMismatchCounter reports real cases.
-            case "org.apache.zookeeper.server.DataTree" -> message.startsWith("First digest mismatch");
-            // A client may give up a slow handshake. The warning that follows has the cause.
-            // A client's request may also arrive while the server closes the connection for an election.
-            case "org.apache.zookeeper.server.NettyServerCnxnFactory" ->
-                message.startsWith("Unsuccessful handshake") || message.startsWith("channelRead() on a closed");
-            // A former leader may return with an uncommitted proposal. Across epochs, only a snapshot removes it.
-            case SERVERS + "LearnerHandler" -> message.endsWith("fall back to use snapshot");
-            // With TLS, ZooKeeper's client logs an error for a reset connection or an incomplete handshake reply.
-            // The client then reconnects. If that fails too, NodeMonitor logs the outage.
-            case "org.apache.zookeeper.ClientCnxnSocketNetty" -> isEndOfConnection(event);
-            default -> false;
-        };
-    }
-
-    private static boolean isEndOfConnection(ILoggingEvent event) {
-        IThrowableProxy thrown = event.getThrowableProxy();
-        return thrown != null && ENDS.contains(thrown.getClassName());
+    private static boolean isEndOfConnection(Throwable thrown) {
+        FailureCause cause = FailureCause.of(thrown);
+        return cause == FailureCause.REFUSED
+                || cause == FailureCause.CLOSED
+                || thrown instanceof InterruptedException
+                || "ZooKeeperServer not running".equals(thrown.getMessage());
     }
 
     /** ZooKeeper calls this routine event a severe error. {@code ServingMember} logs an accurate line instead. */

@@ -1,8 +1,10 @@
 package dev.parley.http.node.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -10,7 +12,6 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.AppenderBase;
-import ch.qos.logback.core.spi.FilterReply;
 import dev.parley.coordination.TestConnections;
 import dev.parley.coordination.TestServers;
 import dev.parley.coordination.zookeeper.recipe.LeaderHint;
@@ -34,33 +35,33 @@ import org.slf4j.LoggerFactory;
 final class CuratorLinesTest {
     private static final String LOGGER = "org.apache.curator.framework.imps.CuratorFrameworkImpl";
 
-    private static FilterReply reply(String logger, Throwable thrown) {
-        return reply(logger, "text", thrown);
+    private static boolean isRoutine(String logger, Throwable thrown) {
+        return isRoutine(logger, "text", thrown);
     }
 
-    private static FilterReply reply(String logger, String message, Throwable thrown) {
+    private static boolean isRoutine(String logger, String message, Throwable thrown) {
         var event = new LoggingEvent(
                 "", new LoggerContext().getLogger(logger), Level.ERROR, message, thrown, new Object[0]);
-        return new CuratorLines().decide(event);
+        return CuratorLines.isRoutine(event);
     }
 
     @ParameterizedTest
     @CsvSource({
-        "CONNECTIONLOSS, DENY",
-        "SESSIONEXPIRED, DENY",
-        "SESSIONMOVED, DENY",
-        "NOAUTH, NEUTRAL",
-        "AUTHFAILED, NEUTRAL"
+        "CONNECTIONLOSS, true",
+        "SESSIONEXPIRED, true",
+        "SESSIONMOVED, true",
+        "NOAUTH, false",
+        "AUTHFAILED, false"
     })
-    void aFailedRequestIsAnErrorUnlessAReconnectionRepairsIt(Code code, FilterReply expected) {
-        assertEquals(expected, reply(LOGGER, KeeperException.create(code, "/election")));
-        assertEquals(expected, reply(LOGGER, "getChildren() failed (rc = " + code.intValue() + ")", null));
+    void aFailedRequestIsAnErrorUnlessAReconnectionRepairsIt(Code code, boolean expected) {
+        assertEquals(expected, isRoutine(LOGGER, KeeperException.create(code, "/election")));
+        assertEquals(expected, isRoutine(LOGGER, "getChildren() failed (rc = " + code.intValue() + ")", null));
     }
 
     @Test
     void anInterruptedRecipeIsNoError() {
-        assertEquals(FilterReply.DENY, reply(LOGGER, new InterruptedException()));
-        assertEquals(FilterReply.NEUTRAL, reply(LOGGER, new IOException("no space")));
+        assertTrue(isRoutine(LOGGER, new InterruptedException()));
+        assertFalse(isRoutine(LOGGER, new IOException("no space")));
     }
 
     @Test
@@ -75,10 +76,10 @@ final class CuratorLinesTest {
             var underWay = assertThrows(IllegalStateException.class, client::getZooKeeper);
             var begunLater = assertThrows(IllegalStateException.class, curator::delete);
 
-            assertEquals(FilterReply.DENY, reply(LOGGER, underWay));
-            assertEquals(FilterReply.DENY, reply(LOGGER, begunLater));
-            assertEquals(FilterReply.NEUTRAL, reply("dev.parley.http.node.Node", underWay));
-            assertEquals(FilterReply.NEUTRAL, reply(LOGGER, new IllegalStateException()));
+            assertTrue(isRoutine(LOGGER, underWay));
+            assertTrue(isRoutine(LOGGER, begunLater));
+            assertFalse(isRoutine("dev.parley.http.node.Node", underWay));
+            assertFalse(isRoutine(LOGGER, new IllegalStateException()));
         }
     }
 
@@ -113,7 +114,7 @@ final class CuratorLinesTest {
             assertEquals(false, hints.poll(1, TimeUnit.MINUTES));
             assertEquals(true, hints.poll(1, TimeUnit.MINUTES));
             assertNotNull(errors.peek(), "Curator no longer logs the reset as an error");
-            errors.forEach(error -> assertEquals(FilterReply.DENY, new CuratorLines().decide(error), error.toString()));
+            errors.forEach(error -> assertTrue(CuratorLines.isRoutine(error), error.toString()));
         } finally {
             logger.detachAppender(appender);
             logger.setLevel(null);

@@ -2,6 +2,7 @@ package dev.parley.http.cli.shared.client;
 
 import dev.parley.client.failover.ClientRequest;
 import dev.parley.client.failover.NodeTransport;
+import dev.parley.coordination.failure.FailureCause;
 import dev.parley.http.cli.shared.output.WaitNotice;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -145,6 +146,10 @@ public final class UrlExchange implements NodeTransport.Exchange {
         return switch (unreachable) {
             case UnknownHostException unknown ->
                 "cannot resolve the host name in " + node + "; check --endpoint or PARLEY_ENDPOINT";
+            case SSLException expired
+            when FailureCause.of(expired) == FailureCause.CERTIFICATE_EXPIRED ->
+                "cannot establish a TLS connection to " + node + " (" + FailureCause.CERTIFICATE_EXPIRED.description()
+                        + "); " + FailureCause.CERTIFICATE_EXPIRED.remedy();
             case SSLException noTls ->
                 "cannot establish a TLS connection to " + node + " (" + noTls.getMessage()
                         + "); set PARLEY_CA_FILE to the cluster's CA certificate, or use http:// if the node does"
