@@ -7,7 +7,7 @@ map(select(.kind != "PersistentVolumeClaim" and (.metadata.name | test("^parley-
 # The chart states some defaults, and limits its monitoring to its own release.
 | del(.. | .imagePullPolicy?, (select(.type? == "ClusterIP") | .type))
 | del(.[] | select(.kind == "ServiceMonitor") | .spec.selector.matchLabels.app)
-| (.. | .expr? | strings) |= (gsub("job=\"parley-members\"(,namespace=\"default\")?,?"; "") | gsub("\\{\\}"; ""))
+| (.. | .expr? | strings) |= (gsub("job=~?\"(parley[|])?parley-members\"(,namespace=\"default\")?,?"; "") | gsub("\\{\\}"; ""))
 
 # The chart knows its namespace, and the nodes' addresses in the manifests cannot change any more.
 | del(.. | select(.name? == "POD_NAMESPACE"))

@@ -4,7 +4,7 @@
 {{- $own := printf "job=\"%s-members\",namespace=\"%s\"" $name .Release.Namespace }}
 {{- $rules := .Files.Get "alerts.yaml" | fromYaml }}
 {{- range (first $rules.spec.groups).rules }}
-{{- $expr := regexReplaceAll "(parley_[a-z_]+)" (replace "job=\"parley-members\"" $own .expr) (printf "${1}{%s}" $own) }}
+{{- $expr := regexReplaceAll "(parley_[a-z_]+)" (replace "job=~\"parley|parley-members\"" $own .expr) (printf "${1}{%s}" $own) }}
 {{- $_ := set . "expr" (replace "}{" "," $expr) }}
 {{- end }}
 apiVersion: monitoring.coreos.com/v1

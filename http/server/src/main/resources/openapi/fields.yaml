@@ -898,6 +898,19 @@ schemas:
     seconds: How long the attempts have been failing
     what: The failure in words
     remedy: What an operator can do
+  NodeDiagnosis:
+    node: The name of the node
+    findings: What needs an operator on this node
+    peers: The other members, as this node sees them without ZooKeeper
+    settings: This node's values of the settings that should agree between nodes
+  NodeFinding:
+    kind: The kind of finding, such as `connection`, `certificate` or `disk-full`
+    what: The finding in words, to be read after the node's name
+    remedy: What an operator can do
+  PeerContact:
+    id: The name of the member
+    reachable: Whether the member answers this node's probes
+    ready: Whether the member has reported within the last five seconds that it is ready
   HistoryConflict:
     common_revision: The last revision that both histories are known to share
     local: This node

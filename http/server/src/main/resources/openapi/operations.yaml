@@ -325,6 +325,10 @@ cluster:
     {id: getMemberHealth, does: Show the health that a member reports, ask: /v1/members/n1/health, 200: Health}
   GET /v1/members/<id>/load:
     {id: getMemberLoad, does: Show the load of a member, ask: /v1/members/n1/load, 200: Load}
+  GET /v1/diagnosis:
+    {id: getDiagnosis, does: Show what needs an operator on this node, 200: NodeDiagnosis}
+  GET /v1/members/<id>/diagnosis:
+    {id: getMemberDiagnosis, does: Show what needs an operator on a member, ask: /v1/members/n1/diagnosis, 200: NodeDiagnosis}
   GET /v1/leader:
     {id: getLeader, does: Show the leader of the cluster, query: [read], 200: ClusterLeader}
   POST /v1/leader:resign:

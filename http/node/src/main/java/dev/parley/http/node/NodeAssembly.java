@@ -184,6 +184,7 @@ final class NodeAssembly {
                 disk,
                 board.reports(),
                 runtime.failures(),
+                runtime.replica().refusals(),
                 environment.nanos(),
                 startNanos);
         var stallGuard = new StallGuard(

@@ -8,6 +8,7 @@ import dev.parley.coordination.health.NodeReports;
 import dev.parley.coordination.plugin.Plugins;
 import dev.parley.http.api.cluster.HistoryConflict;
 import dev.parley.http.api.cluster.NodeFacts;
+import dev.parley.http.api.cluster.RecentRefusals;
 import dev.parley.http.api.cluster.Voters;
 import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.http.node.directory.LocalTables;
@@ -18,6 +19,7 @@ import dev.parley.store.storage.DiskShortage;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -36,6 +38,7 @@ record NodeState(
         DiskMonitor disk,
         NodeReports reports,
         ConnectionFailures failures,
+        RecentRefusals refusals,
         LongSupplier nanos,
         long startNanos)
         implements NodeFacts {
@@ -110,6 +113,16 @@ record NodeState(
     @Override
     public List<FailedConnection> connectionFailures() {
         return failures.current();
+    }
+
+    @Override
+    public Optional<RecentRefusals> recentRefusals() {
+        return Optional.of(refusals);
+    }
+
+    @Override
+    public Map<String, String> sharedSettings() {
+        return setup.config().shared();
     }
 
     @Override

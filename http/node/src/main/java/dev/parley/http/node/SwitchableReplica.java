@@ -1,5 +1,7 @@
 package dev.parley.http.node;
 
+import dev.parley.http.api.cluster.RecentRefusals;
+import dev.parley.http.api.cluster.RefusalReason;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
@@ -36,6 +38,7 @@ import java.util.function.UnaryOperator;
  */
 final class SwitchableReplica implements Replica {
     private final LongSupplier nanos;
+    private final RecentRefusals refusals;
     private final AtomicReference<Current> current =
             new AtomicReference<>(Current.of(new Stage.Shut("starting", false)));
 
@@ -51,6 +54,11 @@ final class SwitchableReplica implements Replica {
     /** @param nanos a monotonic clock */
     SwitchableReplica(LongSupplier nanos) {
         this.nanos = nanos;
+        this.refusals = new RecentRefusals(nanos);
+    }
+
+    RecentRefusals refusals() {
+        return refusals;
     }
 
     /** Where the node is in its life. */
@@ -180,7 +188,10 @@ final class SwitchableReplica implements Replica {
 
     @Override
     public void submit(Submission submission, Duration timeout, Consumer<Result> answered) {
-        behind().submit(submission, timeout, answered);
+        behind().submit(submission, timeout, result -> {
+            RefusalReason.of(result).ifPresent(refusals::add);
+            answered.accept(result);
+        });
     }
 
     @Override

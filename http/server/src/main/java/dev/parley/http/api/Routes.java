@@ -14,6 +14,7 @@ import dev.parley.http.api.access.IssuerResource;
 import dev.parley.http.api.access.TicketResource;
 import dev.parley.http.api.access.TokenResource;
 import dev.parley.http.api.cluster.AuditResource;
+import dev.parley.http.api.cluster.DiagnosisResource;
 import dev.parley.http.api.cluster.DiskReport;
 import dev.parley.http.api.cluster.EventsResource;
 import dev.parley.http.api.cluster.HookResource;
@@ -27,6 +28,7 @@ import dev.parley.http.api.cluster.MemberResource;
 import dev.parley.http.api.cluster.MemberStates;
 import dev.parley.http.api.cluster.Meters;
 import dev.parley.http.api.cluster.MetricsResource;
+import dev.parley.http.api.cluster.NodeCheckup;
 import dev.parley.http.api.cluster.OtherNodeResource;
 import dev.parley.http.api.cluster.QueueResource;
 import dev.parley.http.api.cluster.SnapshotResource;
@@ -173,8 +175,12 @@ public final class Routes implements Protocol {
         var scrub = new ScrubResource(node.checkpoints());
         var load = new LoadResource(config.node(), meters, node.facts());
         var audit = new AuditResource(access.auditLog());
-        var system = new SystemResource(members, board, new SecretHealth(replica, config.sealingKeys(), nanos));
-        List<Route> ofThisNode = Stream.of(memberResource, system, scrub, load, audit)
+        var secrets = new SecretHealth(replica, config.sealingKeys(), nanos);
+        var checkup = new NodeCheckup(config, members, access.auditLog(), secrets, node.environment(), stopping);
+        meters.checkup(checkup);
+        var diagnosis = new DiagnosisResource(checkup, members, gossip.mesh());
+        var system = new SystemResource(members, board, secrets);
+        List<Route> ofThisNode = Stream.of(memberResource, system, scrub, load, audit, diagnosis)
                 .flatMap(resource -> resource.routes().stream())
                 .toList();
         ConfigClients clients = new ConfigClients(new RolloutReaders(replica));
@@ -202,6 +208,7 @@ public final class Routes implements Protocol {
                 new ProofResource(),
                 scrub,
                 load,
+                diagnosis,
                 new LedgerResource(watching, node.checkpoints()::scratch, nanos),
                 new WatchResource(watching, config.node(), clients, instances),
                 new WatchesResource(watches),

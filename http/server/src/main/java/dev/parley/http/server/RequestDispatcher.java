@@ -10,6 +10,7 @@ import dev.parley.http.api.caller.WriteHeaders;
 import dev.parley.http.api.cluster.DiskReport;
 import dev.parley.http.api.cluster.Meters;
 import dev.parley.http.api.cluster.NodeFacts;
+import dev.parley.http.api.cluster.RefusalReason;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Route;
 import dev.parley.http.api.route.Route.Handling;
@@ -436,6 +437,7 @@ final class RequestDispatcher {
 
     /** The answer to a request that is refused, here or after {@link #answer} has returned. */
     Answer refused(Request request, Problem problem) {
+        facts.recentRefusals().ifPresent(recent -> RefusalReason.of(problem).ifPresent(recent::add));
         Problem explained =
                 switch (problem.type()) {
                     case PRECONDITION_FAILED -> Conditions.explained(problem, request);

@@ -32,6 +32,7 @@ final class FuzzRequests {
             "/v1/members",
             "/v1/members/",
             "/v1/status",
+            "/v1/diagnosis",
             "/v1/channels",
             "/v1/channels/",
             "/v1/chat/rooms/",

@@ -16,10 +16,11 @@ public final class ClusterCheck {
      * @param members that of {@code /v1/members?all=true}; without members when nobody may be asked
      * @param access that of {@code /v1/access}
      */
-    public static List<Diagnosis> of(JsonNode ready, JsonNode status, JsonNode members, JsonNode access) {
+    static List<Diagnosis> of(
+            JsonNode ready, JsonNode status, JsonNode members, JsonNode access, PeerEvidence evidence) {
         var check = new ClusterCheck();
         var memberCheck = new MemberCheck(status, members);
-        check.readiness(ready, status, memberCheck.majorityIsRunning());
+        check.readiness(ready, status, memberCheck.majorityIsRunning(), evidence);
         check.findings.addAll(DiskCheck.of(status, members));
         check.damagedTables(status);
         check.storedEnsemble(status);
@@ -29,7 +30,7 @@ public final class ClusterCheck {
         return check.findings;
     }
 
-    private void readiness(JsonNode ready, JsonNode status, boolean majorityIsRunning) {
+    private void readiness(JsonNode ready, JsonNode status, boolean majorityIsRunning, PeerEvidence evidence) {
         String node = status.path("node").asText("the node");
         JsonNode disk = ready.has("disk") ? ready.path("disk") : status.path("disk");
         boolean isLogFull = status.path("log_full").asBoolean();
@@ -40,7 +41,7 @@ public final class ClusterCheck {
         boolean serves = ready.path("ready").asBoolean()
                 || ready.at("/missing/0").asText().equals("chat");
         if (!serves && !isStalled) {
-            findings.add(ReadinessCheck.explain(node, ready, status, majorityIsRunning));
+            findings.add(ReadinessCheck.explain(node, ready, status, majorityIsRunning, evidence));
         } else if (!isStalled && !isLogFull && !disk.isObject()) {
             findings.add(Diagnosis.ok(node + " serves reads and writes"));
         }

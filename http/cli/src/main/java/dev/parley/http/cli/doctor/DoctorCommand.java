@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.NodeUrl;
 import dev.parley.http.cli.shared.output.Colors;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
@@ -77,14 +78,24 @@ public final class DoctorCommand extends AskingCommand implements IExitCodeGener
 
     private List<Diagnosis> ofCluster() {
         JsonNode status = get("/v1/status").json();
+        List<NodeUrl> endpoints = endpoint.nodes(terminal);
         endpoint.stayOnCurrentNode(terminal);
         List<Diagnosis> conflicts = HistoryCheck.of(status);
         if (!conflicts.isEmpty()) {
             // The remedies for other findings assume one history, and could destroy the other.
             return conflicts;
         }
+        JsonNode ready = answer("/readyz");
+        JsonNode diagnosis = answer("/v1/diagnosis");
+        boolean isReady = ready.path("ready").asBoolean();
+        PeerEvidence evidence =
+                !isReady && endpoints.size() > 1 && endpoints.stream().anyMatch(this::serves)
+                        ? PeerEvidence.ANOTHER_NODE_SERVES
+                        : PeerEvidence.of(status, diagnosis);
         List<Diagnosis> findings = new ArrayList<>(ClusterCheck.of(
-                answer("/readyz"), status, answer("/v1/members?all=true&consistency=stale"), answer("/v1/access")));
+                ready, status, answer("/v1/members?all=true&consistency=stale"), answer("/v1/access"), evidence));
+        // The harmless causes of an outage come before any advice that can lose data.
+        findings.addAll(isReady ? findings.size() : 0, NodeFindingsCheck.of(diagnosis, this::answer));
         findings.addAll(IncidentCheck.of(status, answer("/v1/system"), answer("/v1/events?category=integrity")));
         findings.addAll(SecretsCheck.of(status.path("node").asText(), this::answer));
         findings.addAll(OutgoingCallCheck.of(
@@ -96,6 +107,18 @@ public final class DoctorCommand extends AskingCommand implements IExitCodeGener
         findings.addAll(LooseClaimsCheck.of(
                 answer("/v1/access/users?consistency=stale"), answer("/v1/access/issuers?consistency=stale")));
         return findings;
+    }
+
+    private boolean serves(NodeUrl node) {
+        try {
+            return Endpoint.at(node.toString())
+                    .get(terminal, "/readyz")
+                    .json()
+                    .path("ready")
+                    .asBoolean();
+        } catch (CommandFailure unready) {
+            return false;
+        }
     }
 
     /** A problem is an answer here, too. */

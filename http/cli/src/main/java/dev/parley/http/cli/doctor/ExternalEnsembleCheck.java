@@ -33,6 +33,11 @@ public final class ExternalEnsembleCheck {
     static List<Diagnosis> of(Map<String, EnsembleSurvey> servers, long logBytesMax) {
         List<Diagnosis> findings = new ArrayList<>();
         servers.forEach((server, survey) -> findings.add(ofServer("ZooKeeper at " + server, survey)));
+        if (servers.values().stream().allMatch(EnsembleSurvey.Silent.class::isInstance)) {
+            findings.add(Diagnosis.error(
+                    "no ZooKeeper server responds, so the node could not serve requests",
+                    "start ZooKeeper, or fix the connections that are listed above"));
+        }
         // All servers have the same znodes.
         servers.values().stream()
                 .filter(EnsembleSurvey.Usable.class::isInstance)

@@ -12,13 +12,15 @@ final class ReadinessCheck {
 
     private ReadinessCheck() {}
 
-    static Diagnosis explain(String node, JsonNode ready, JsonNode status, boolean majorityIsRunning) {
+    static Diagnosis explain(
+            String node, JsonNode ready, JsonNode status, boolean majorityIsRunning, PeerEvidence evidence) {
+        boolean mayRiskData = evidence == PeerEvidence.NONE;
         String problem = status.path("problem").asText();
         if (!problem.isEmpty()) {
-            return Diagnosis.error(node + " is not serving requests: " + problem, remedyFor(problem));
+            return Diagnosis.error(node + " is not serving requests: " + problem, remedyFor(problem, mayRiskData));
         }
         if (status.has("rebuild")) {
-            return rebuild(node, status.path("rebuild"));
+            return rebuild(node, status.path("rebuild"), mayRiskData);
         }
         String zookeeper = status.path("zookeeper").path("state").asText();
         String waitingFor = status.path("waiting_for").asText();
@@ -28,13 +30,21 @@ final class ReadinessCheck {
             return Diagnosis.error(
                     node + " has no quorum: "
                             + (waitingFor.isEmpty() ? "its ZooKeeper connection is " + zookeeper : waitingFor),
-                    remedyForNoQuorum(status, mayBeLost, majorityIsRunning));
+                    switch (evidence) {
+                        case NONE -> remedyForNoQuorum(status, mayBeLost, majorityIsRunning);
+                        case PEER_IS_BLOCKED -> "fix the failed connections that are listed above";
+                        case ANOTHER_NODE_SERVES ->
+                            "another node has a quorum, so use that node for now; check that this node and the"
+                                    + " ZooKeeper servers can reach each other's ports";
+                    });
         }
         if (!waitingFor.isEmpty()) {
             return Diagnosis.error(
                     node + " cannot join its cluster: " + waitingFor,
                     "fix the cause, and restart the node if you change its settings"
-                            + (waitingFor.contains(" is empty") ? "; if ZooKeeper has lost its data, " + RECOVER : ""));
+                            + (mayRiskData && waitingFor.contains(" is empty")
+                                    ? "; if ZooKeeper has lost its data, " + RECOVER
+                                    : ""));
         }
         if (ready.path("missing").valueStream().map(JsonNode::asText).anyMatch("gateway"::equals)) {
             return Diagnosis.error(
@@ -61,31 +71,36 @@ final class ReadinessCheck {
                 + (mayBeLost ? "; if a majority is lost for good, " + RECOVER : "");
     }
 
-    private static Diagnosis rebuild(String node, JsonNode rebuild) {
+    private static Diagnosis rebuild(String node, JsonNode rebuild, boolean mayRiskData) {
         String why = rebuild.path("why").asText();
         if (rebuild.path("state").asText().equals("waiting")) {
             return Diagnosis.error(
                     node + " needs to copy the tables of another node, but no node can provide them: " + why,
-                    "start a node that has the data; if there is none, restore a backup into an empty directory: parley restore");
+                    mayRiskData
+                            ? "start a node that has the data; if there is none, restore a backup into an empty directory: parley restore"
+                            : "check that this node can reach the HTTP ports of the other nodes, and has room for a copy");
         }
         return Diagnosis.error(
                 node + " is copying the tables of " + rebuild.path("from").asText() + ": " + why,
                 "wait for the copy to finish; the node then resumes automatically");
     }
 
-    private static String remedyFor(String problem) {
+    private static String remedyFor(String problem, boolean mayRiskData) {
         // A running node appends a detail to the code.
         return switch (problem.split(":", 2)[0]) {
             case "log-behind-replica" ->
-                "ZooKeeper does not have the log that belongs to this node's tables. " + REJOIN
-                        + " Otherwise check zookeeper.connect, restore ZooKeeper's data, or " + RECOVER;
+                "ZooKeeper does not have the log that belongs to this node's tables. First check zookeeper.connect. "
+                        + REJOIN + (mayRiskData ? " Otherwise restore ZooKeeper's data, or " + RECOVER : "");
             case "entry-of-newer-format" -> "start the version of Parley that the other nodes run";
             case "no-access" ->
                 "this node's secret differs from the one that protects the cluster's data in ZooKeeper;"
                         + " pass the correct secret with --secret-file";
             case "entry-damaged", "segment-missing", "bad-root", "bad-name" ->
-                "the log in ZooKeeper is damaged. " + REJOIN + " Otherwise " + RECOVER
-                        + "; if the command refuses the log, move zookeeper/ out of that node's directory first";
+                "the log in ZooKeeper is damaged. " + REJOIN
+                        + (mayRiskData
+                                ? " Otherwise " + RECOVER
+                                        + "; if the command refuses the log, move zookeeper/ out of that node's directory first"
+                                : "");
             default ->
                 "keep the node's data directory and log file, restart the node, and report a bug if the"
                         + " problem recurs";

@@ -17,13 +17,22 @@ import picocli.CommandLine.Model.OptionSpec;
 /** A flag for every setting of a node, named as the key is; some have a short name too. */
 final class SettingFlags {
     private static final Map<Setting, String> SHORT = new EnumMap<>(Map.of(
-            Setting.HTTP_PORT, "--port",
-            Setting.HTTP_ADDRESS, "--address",
-            Setting.DATA_DIRECTORY, "--data",
-            Setting.NODE_ID, "--id",
-            Setting.CLUSTER_SECRET_FILE, "--secret-file",
-            Setting.LOGGING_FORMAT, "--log-format",
-            Setting.LOGGING_FILE, "--log-file"));
+            Setting.HTTP_PORT,
+            "--port",
+            Setting.HTTP_ADDRESS,
+            "--address",
+            Setting.DATA_DIRECTORY,
+            "--data",
+            Setting.NODE_ID,
+            "--id",
+            Setting.CLUSTER_SECRET_FILE,
+            "--secret-file",
+            Setting.LOGGING_FORMAT,
+            "--log-format",
+            Setting.LOGGING_LEVEL,
+            "--log-level",
+            Setting.LOGGING_FILE,
+            "--log-file"));
 
     private final Map<Setting, String> given = new EnumMap<>(Setting.class);
     private Optional<Path> file = Optional.empty();

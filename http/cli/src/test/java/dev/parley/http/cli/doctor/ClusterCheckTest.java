@@ -196,7 +196,8 @@ final class ClusterCheckTest {
                 missing.add("n" + number);
             }
         }
-        List<Diagnosis> found = ClusterCheck.of(json(hasQuorum ? READY : "{}"), status, listing, json(ENFORCED));
+        List<Diagnosis> found =
+                ClusterCheck.of(json(hasQuorum ? READY : "{}"), status, listing, json(ENFORCED), PeerEvidence.NONE);
 
         assertEquals(fails, found.stream().anyMatch(finding -> finding.level() == Level.ERROR), found::toString);
         assertTrue(found.toString().contains(expected), found::toString);
@@ -206,7 +207,7 @@ final class ClusterCheckTest {
     @Test
     void aFullLogIsAnErrorAlthoughTheNodeIsReady() throws IOException {
         JsonNode status = json(STATUS.replace("'node'", "'log_full':true,'node'"));
-        Diagnosis first = ClusterCheck.of(json(READY), status, json(THREE), json(ENFORCED))
+        Diagnosis first = ClusterCheck.of(json(READY), status, json(THREE), json(ENFORCED), PeerEvidence.NONE)
                 .getFirst();
 
         assertEquals(Level.ERROR, first.level());
@@ -225,7 +226,7 @@ final class ClusterCheckTest {
 
     private static List<Diagnosis> troubles(String ready, String status, String members, String access)
             throws IOException {
-        return ClusterCheck.of(json(ready), json(status), json(members), json(access)).stream()
+        return ClusterCheck.of(json(ready), json(status), json(members), json(access), PeerEvidence.NONE).stream()
                 .filter(finding -> finding.level() != Level.OK)
                 .toList();
     }

@@ -29,7 +29,7 @@ final class DiskCheckTest {
                 + ",'voters':{'total':3,'live':" + (secondStalled ? "2,'missing':['n2']" : "3") + "}}");
         JsonNode members = json("{'members':[{'id':'n1','state':'ready'},{'id':'n2','state':'"
                 + (secondStalled ? "stalled" : "ready") + "','disk_io':" + second + "},{'id':'n3','state':'ready'}]}");
-        return ClusterCheck.of(json("{'ready':" + ready + "}"), status, members, json("{}")).stream()
+        return ClusterCheck.of(json("{'ready':" + ready + "}"), status, members, json("{}"), PeerEvidence.NONE).stream()
                 .map(finding -> finding.level() + " " + finding.what())
                 .toList();
     }

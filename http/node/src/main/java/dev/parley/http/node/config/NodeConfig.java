@@ -6,6 +6,7 @@ import dev.parley.http.api.access.TokenSecret;
 import dev.parley.http.message.RequestLimits;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
  * @param tls empty: plain text
  * @param voters empty: the voters change only by command
  * @param initialAdminToken empty: a new cluster begins without access control
+ * @param shared the values of the {@link SharedSettings}
  */
 public record NodeConfig(
         Optional<String> nodeId,
@@ -47,7 +49,8 @@ public record NodeConfig(
         LogSettings logging,
         AuditSettings audit,
         SealingKeys sealingKeys,
-        Optional<TokenSecret> initialAdminToken) {
+        Optional<TokenSecret> initialAdminToken,
+        Map<String, String> shared) {
 
     public record Requests(int queueMax) {}
 
@@ -76,7 +79,8 @@ public record NodeConfig(
                 logging,
                 audit,
                 sealingKeys,
-                initialAdminToken);
+                initialAdminToken,
+                shared);
     }
 
     public boolean requiresClientCertificates() {
@@ -115,6 +119,7 @@ public record NodeConfig(
             throw new ConfigException("cluster.secret is not set, but all peers of an embedded ensemble need the same"
                     + " secret; set PARLEY_CLUSTER_SECRET or cluster.secret-file");
         }
+        SealingKeys keys = SealingSettings.from(sources);
         return new NodeConfig(
                 sources.text(Setting.NODE_ID),
                 sources.list(Setting.NODE_LABELS),
@@ -138,7 +143,8 @@ public record NodeConfig(
                 ProcessSettings.from(sources, zookeeper.sessionTimeout()),
                 LogSettings.from(sources, data),
                 AuditSettings.from(sources),
-                SealingSettings.from(sources),
-                InitialAdminSettings.from(sources));
+                keys,
+                InitialAdminSettings.from(sources),
+                SharedSettings.from(sources, keys));
     }
 }

@@ -5,11 +5,12 @@ import dev.parley.coordination.zookeeper.voters.VoterCount;
 import dev.parley.http.api.watch.WatcherRegistry;
 import dev.parley.http.audit.AuditLog;
 import dev.parley.http.message.Request;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.replica.Replica;
-import dev.parley.store.replica.Replica.Reading;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.turns.TurnUsage;
 import dev.parley.store.turns.Turns;
+import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Rollout;
 import dev.parley.store.view.Rollouts;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -21,7 +22,6 @@ import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -111,10 +111,12 @@ public final class Meters {
                 "parley.rollouts.stopped",
                 "Number of retained roll-outs that were stopped automatically.",
                 () -> rollouts(replica, false));
-        seconds(
-                "parley.apply.lag",
-                "Seconds since this node last confirmed that it was up to date.",
-                () -> ageSeconds(replica));
+        bytes("parley.log.max", "Size in bytes at which the log is full.", facts::logBytesMax);
+        gauge("parley.format.level", "The format level that the cluster uses.", () -> formatLevel(replica));
+        gauge(
+                "parley.format.level.supported",
+                "The highest format level of this version.",
+                () -> EntryCodec.FORMAT_LEVEL);
         seconds(
                 "parley.uptime",
                 "Seconds since the node's process started.",
@@ -132,6 +134,20 @@ public final class Meters {
 
     public LimitMeters limits() {
         return limits;
+    }
+
+    /** Adds the lag and the reasons for which writes are refused to the metrics. */
+    public void checkup(NodeCheckup checkup) {
+        seconds(
+                "parley.apply.lag",
+                "Seconds that this node takes to confirm that it is up to date.",
+                checkup::lagSeconds);
+        for (RefusalReason reason : RefusalReason.values()) {
+            Gauge.builder("parley.writes.refused", () -> bit(checkup.refuses(reason)))
+                    .description("Whether this node refuses some kind of write for this reason (1) or not (0).")
+                    .tag("reason", reason.label())
+                    .register(registry);
+        }
     }
 
     /** Adds the waits of long requests to the metrics. */
@@ -283,13 +299,13 @@ public final class Meters {
                 .orElse(0);
     }
 
-    private static double ageSeconds(Replica replica) {
-        return switch (replica.readStale(0, Duration.ZERO)) {
-            case Reading.Ready(var view, long ageMillis) -> {
-                view.close();
-                yield ageMillis / 1_000.0;
-            }
-            case Reading.Unavailable unavailable -> Double.NaN;
-        };
+    private static double formatLevel(Replica replica) {
+        return replica.view()
+                .map(view -> {
+                    try (view) {
+                        return (double) ClusterState.formatLevel(view);
+                    }
+                })
+                .orElse(Double.NaN);
     }
 }

@@ -9,6 +9,7 @@ import dev.parley.store.replica.ReplicaConfig;
 import dev.parley.store.storage.DiskShortage;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -69,6 +70,16 @@ public interface NodeFacts {
 
     default List<FailedConnection> connectionFailures() {
         return List.of();
+    }
+
+    /** Empty for a server without a node. */
+    default Optional<RecentRefusals> recentRefusals() {
+        return Optional.empty();
+    }
+
+    /** This node's values of the settings that should agree between nodes. None of them is secret. */
+    default Map<String, String> sharedSettings() {
+        return Map.of();
     }
 
     default List<HistoryConflict> historyConflicts() {

@@ -75,6 +75,8 @@ public final class OtherNodeResource implements Resource {
                         .get("read the load of node <id>", ctx -> answer(ctx, "/v1/load")),
                 Route.local("/v1/members/<id>/health", RouteRights.CLUSTER, AuditClass.CONTROL)
                         .get("read the health of node <id>", ctx -> answer(ctx, "/v1/health")),
+                Route.local("/v1/members/<id>/diagnosis", RouteRights.CLUSTER, AuditClass.CONTROL)
+                        .get("read the diagnosis of node <id>", ctx -> answer(ctx, "/v1/diagnosis")),
                 Route.local("/v1/members/<id>/scrub", RouteRights.CLUSTER, AuditClass.CONTROL)
                         .get("read the last scrub of node <id>", ctx -> answer(ctx, "/v1/scrub"))
                         .post("start a scrub of node <id>", ctx -> answer(ctx, "/v1/scrub")),

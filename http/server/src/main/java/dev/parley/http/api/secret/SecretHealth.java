@@ -42,17 +42,30 @@ public final class SecretHealth {
     private final SealingKeys keys;
     private final LongSupplier nanos;
     private volatile Scan latest;
+    private volatile long refreshAtNanos;
 
     public SecretHealth(Replica replica, SealingKeys keys, LongSupplier nanos) {
         this.replica = replica;
         this.keys = keys;
         this.nanos = nanos;
         this.latest = new Scan(new Summary(0, 0, List.of(), List.of()), 0, nanos.getAsLong());
+        this.refreshAtNanos = latest.nextNanos();
     }
 
     /** Takes no lock, because a scan may wait for a turn. Concurrent checks each scan, within their own timeouts. */
     public Summary summary() {
         return replica.view().map(this::summaryOf).orElseGet(() -> latest.summary());
+    }
+
+    /** For the metrics, which are read all the time: the result may be a minute old, so that scans take about 1 % of the time. */
+    public Summary recentSummary() {
+        long start = nanos.getAsLong();
+        if (start - refreshAtNanos < 0) {
+            return latest.summary();
+        }
+        Summary summary = summary();
+        refreshAtNanos = start + Math.min(REUSE_NANOS, 100 * (nanos.getAsLong() - start));
+        return summary;
     }
 
     private Summary summaryOf(StateView view) {

@@ -1,0 +1,86 @@
+package dev.parley.http.cli.doctor;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Passes on what each node has found about itself, and compares the nodes' settings. Nodes of earlier releases report nothing. */
+final class NodeFindingsCheck {
+    /** Other checks describe these kinds in more detail for the node that was asked. */
+    private static final Set<String> EXPLAINED_FOR_OWN_NODE =
+            Set.of("not-ready", "disk-full", "disk-stalled", "log-full", "plugin-failed");
+
+    /** {@link DiskCheck} covers all disks, and all nodes share one log. */
+    private static final Set<String> EXPLAINED_FOR_OTHERS = Set.of("disk-stalled", "log-grows");
+
+    private NodeFindingsCheck() {}
+
+    /**
+     * @param own the response to {@code GET /v1/diagnosis}, or a problem
+     * @param get returns the response to a path, or the problem with which it was refused
+     */
+    static List<Diagnosis> of(JsonNode own, Function<String, JsonNode> get) {
+        String ownNode = own.path("node").asText();
+        Map<String, JsonNode> settings = new TreeMap<>(Map.of(ownNode, own.path("settings")));
+        List<Diagnosis> findings = ofNode(ownNode, true, own, get.apply("/v1/health"));
+        for (JsonNode peer : own.path("peers")) {
+            if (peer.path("reachable").asBoolean()) {
+                String node = peer.path("id").asText();
+                JsonNode diagnosis = get.apply("/v1/members/" + node + "/diagnosis");
+                findings.addAll(ofNode(node, false, diagnosis, get.apply("/v1/members/" + node + "/health")));
+                settings.put(node, diagnosis.path("settings"));
+            }
+        }
+        own.path("settings").fieldNames().forEachRemaining(key -> compare(key, settings)
+                .ifPresent(findings::add));
+        return findings;
+    }
+
+    private static List<Diagnosis> ofNode(String node, boolean isOwn, JsonNode diagnosis, JsonNode health) {
+        List<Diagnosis> findings = new ArrayList<>();
+        for (JsonNode finding : diagnosis.path("findings")) {
+            String kind = finding.path("kind").asText();
+            if (!(isOwn ? EXPLAINED_FOR_OWN_NODE : EXPLAINED_FOR_OTHERS).contains(kind)) {
+                // Like a node that is down, another node that cannot serve leaves the cluster working.
+                boolean cannotServe = isOwn && kind.equals("audit-log-full");
+                findings.add(new Diagnosis(
+                        cannotServe ? Diagnosis.Level.ERROR : Diagnosis.Level.WARNING,
+                        node + " " + finding.path("what").asText(),
+                        finding.path("remedy").asText()));
+            }
+        }
+        for (JsonNode finding : health.path("findings")) {
+            findings.add(Diagnosis.warning(
+                    node + ": " + finding.path("what").asText(),
+                    finding.path("remedy").asText()));
+        }
+        return findings;
+    }
+
+    private static Optional<Diagnosis> compare(String key, Map<String, JsonNode> settingsByNode) {
+        Map<String, List<String>> nodesByValue = new LinkedHashMap<>();
+        settingsByNode.forEach((node, settings) -> {
+            if (settings.has(key)) {
+                nodesByValue
+                        .computeIfAbsent(settings.path(key).asText(), value -> new ArrayList<>())
+                        .add(node);
+            }
+        });
+        if (nodesByValue.size() < 2) {
+            return Optional.empty();
+        }
+        String values = nodesByValue.entrySet().stream()
+                .map(value -> value.getKey() + " on " + String.join(", ", value.getValue()))
+                .collect(Collectors.joining("; "));
+        return Optional.of(Diagnosis.warning(
+                key + " differs between the nodes: " + values,
+                "use the same value on all nodes, and restart the changed nodes one at a time"));
+    }
+}

@@ -1,0 +1,56 @@
+package dev.parley.http.api.cluster;
+
+import dev.parley.coordination.gossip.Mesh;
+import dev.parley.http.api.route.ApiRequest;
+import dev.parley.http.api.route.Resource;
+import dev.parley.http.api.route.Route;
+import dev.parley.http.api.route.RouteRights;
+import dev.parley.http.audit.AuditClass;
+import dev.parley.http.message.Answer;
+import dev.parley.http.message.JsonWriter;
+import io.javalin.http.Context;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** {@code /v1/diagnosis}: what {@code parley doctor} asks of every node. It needs no quorum. */
+public final class DiagnosisResource implements Resource {
+    private final NodeCheckup checkup;
+    private final MemberStates node;
+    private final Mesh mesh;
+
+    public DiagnosisResource(NodeCheckup checkup, MemberStates node, Mesh mesh) {
+        this.checkup = checkup;
+        this.node = node;
+        this.mesh = mesh;
+    }
+
+    @Override
+    public List<Route> routes() {
+        return List.of(Route.local("/v1/diagnosis", RouteRights.CLUSTER, AuditClass.CONTROL)
+                .get("read the node's diagnosis", this::get));
+    }
+
+    private Answer get(Context ctx) {
+        ApiRequest.of(ctx).params(List.of());
+        JsonWriter json = new JsonWriter(1 << 10);
+        json.object().name("node").text(node.self()).name("findings").array();
+        for (NodeFinding finding : checkup.findings()) {
+            json.object().name("kind").text(finding.kind());
+            json.name("what").text(finding.what());
+            json.name("remedy").text(finding.remedy()).end();
+        }
+        json.endArray().name("peers").array();
+        Set<String> reachable = mesh.reachable();
+        Set<String> ready = node.board().reports().recentlyReady();
+        for (String peer : new TreeSet<>(mesh.peers())) {
+            json.object().name("id").text(peer).name("reachable").bool(reachable.contains(peer));
+            json.name("ready")
+                    .bool(reachable.contains(peer) && ready.contains(peer))
+                    .end();
+        }
+        json.endArray().name("settings").object();
+        node.facts().sharedSettings().forEach((key, value) -> json.name(key).text(value));
+        return Answer.json(200, json.end().end());
+    }
+}
