@@ -17,7 +17,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +61,14 @@ final class PlantedSecretsProcessTest {
         Files.writeString(directory.resolve("key"), SIGNING_KEY + "\n");
         data = directory.resolve("data/cluster");
         Map<String, String> settings = Map.of(
-                "PARLEY_HOOKS_SECRET_FILE", "key", "PARLEY_HOOKS_NETWORKS", "127.0.0.1", "PARLEY_AUDIT_LEVEL", "all");
+                "PARLEY_HOOKS_SECRET_FILE",
+                "key",
+                "PARLEY_HOOKS_NETWORKS",
+                "127.0.0.1",
+                "PARLEY_AUDIT_LEVEL",
+                "all",
+                "PARLEY_LOGGING_LEVEL",
+                "trace,org=trace,io=trace");
         try (var cluster = ParleyProcess.start(
                 directory, settings, "cluster", "--secure", "--nodes", "1", "--port", Integer.toString(port))) {
             cluster.awaitLine(line -> line.startsWith("try "));
@@ -75,6 +84,7 @@ final class PlantedSecretsProcessTest {
             damageTheCertificate();
             useAndMistypeCredentials();
             storeAndOpenASealedValue();
+            storePlainValues();
             backUp();
             haveAHookRefused();
             ParleyProcess.await("a refused certificate", () -> asAdmin("GET", "/v1/events", "")
@@ -84,8 +94,8 @@ final class PlantedSecretsProcessTest {
             searchTheReplicatedLog();
             places.put("output", cluster.out() + " " + cluster.err());
             readCommandLines(ProcessHandle.of(cluster.pid()).orElseThrow());
-            places.forEach((place, text) -> secrets.forEach(
-                    (what, secret) -> assertFalse(text.contains(secret), () -> what + " is in " + place)));
+            places.forEach((place, text) -> secrets.forEach((what, secret) ->
+                    assertFalse(encodings(secret).anyMatch(text::contains), () -> what + " is in " + place)));
             ParleyProcess.await("files for their owner only", () -> isPrivate(data.resolve("n1")));
         }
     }
@@ -184,6 +194,29 @@ final class PlantedSecretsProcessTest {
         refused("GET", "/v1/none", "", admin);
     }
 
+    /** Base64 has three forms, depending on where the secret begins in the encoded data. */
+    private static Stream<String> encodings(String secret) {
+        byte[] bytes = secret.getBytes(StandardCharsets.UTF_8);
+        Stream<String> base64 = Stream.of(0, 1, 2)
+                .map(from -> Arrays.copyOfRange(bytes, from, from + (bytes.length - from) / 3 * 3))
+                .map(Base64.getEncoder()::encodeToString);
+        return Stream.concat(
+                base64,
+                Stream.of(
+                        secret,
+                        HexFormat.of().formatHex(bytes),
+                        HexFormat.of().withUpperCase().formatHex(bytes)));
+    }
+
+    private void storePlainValues() {
+        String value = "planted-plain-value";
+        secrets.put("a value", value);
+        asAdmin("PUT", "/v1/kv/plain", value);
+        asAdmin("GET", "/v1/kv/plain", "");
+        asAdmin("POST", "/v3/kv/range", "{\"key\":\"cGxhaW4=\"}");
+        asAdmin("POST", "/v1/channels/plain/messages", "{\"data\":\"" + value + "\"}");
+    }
+
     private void storeAndOpenASealedValue() throws IOException {
         secrets.put("a sealed value", SEALED_VALUE);
         secrets.put("the sealing key", read("config.key").strip());
@@ -274,6 +307,7 @@ final class PlantedSecretsProcessTest {
                 .contains("/v1/ledgers/<"));
         places.put("audit log", read("n1/audit/audit.log"));
         places.put("log", read("n1/parley.log"));
+        assertTrue(places.get("log").contains("level=DEBUG node=n1 logger=ZooKeeperServer"));
         assertTrue(places.get("log").contains("could not deliver an event to a hook"));
     }
 

@@ -50,7 +50,9 @@ final class MemberCheck {
         List<Diagnosis> findings = new ArrayList<>();
         members.stream()
                 .filter(member -> !isRunning(member) && !missingVoters.contains(id(member)) && !isStalled(id(member)))
-                .forEach(member -> findings.add(absentMember(member)));
+                // The node that was asked is running, whatever its outdated list says.
+.filter(member -> !id(member).equals(status.path("node").asText()))
+.forEach(member -> findings.add(absentMember(member)));
         missingVoters.stream().filter(voter -> !isStalled(voter)).forEach(voter -> findings.add(missingVoter(voter)));
         List<String> versions = members.stream()
                 .filter(member -> isRunning(member) && member.has("version"))

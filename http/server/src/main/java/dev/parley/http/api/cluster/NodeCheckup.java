@@ -1,5 +1,7 @@
 package dev.parley.http.api.cluster;
 
+import dev.parley.coordination.failure.FailedConnection;
+import dev.parley.coordination.failure.FailureCause;
 import dev.parley.coordination.tls.NodeTls;
 import dev.parley.http.api.secret.SecretHealth;
 import dev.parley.http.api.settings.Environment;
@@ -99,8 +101,7 @@ public final class NodeCheckup {
 
     List<NodeFinding> findings() {
         List<NodeFinding> findings = new ArrayList<>();
-        facts.connectionFailures()
-                .forEach(failure -> findings.add(new NodeFinding(
+        facts.connectionFailures().stream().filter(failure -> !isSymptom(failure)).forEach(failure -> findings.add(new NodeFinding(
                         "connection", failure.text(), failure.cause().remedy())));
         Stream.of(RefusalReason.values())
                 .filter(this::refuses)
@@ -117,7 +118,12 @@ public final class NodeCheckup {
         return findings;
     }
 
-    private NodeFinding explain(RefusalReason reason) {
+    /** The node's own server closes each connection for as long as it has no quorum, whatever the cause. */
+private boolean isSymptom(FailedConnection failure) {
+return failure.port() == FailedConnection.Port.CLIENT && failure.cause() == FailureCause.CLOSED && facts.zookeeper().mode().equals("embedded");
+}
+
+private NodeFinding explain(RefusalReason reason) {
         NodeFinding general = reason.finding();
         String problem = replica.status().problem();
         String why = problem.isEmpty() ? facts.waitingFor() : problem;

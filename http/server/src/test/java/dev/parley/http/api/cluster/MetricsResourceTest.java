@@ -7,11 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.data.CountedLimit;
+import dev.parley.store.replica.Replica;
+import dev.parley.store.storage.DiskShortage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -142,5 +148,57 @@ final class MetricsResourceTest {
         await().until(() -> counter.keys() == keys);
         server.delete("/v1/kv/counted");
         await().until(() -> counter.keys() == keys - 1);
+    }
+
+    @Test
+    void aRefusalShowsInItsGaugeAndInTheDiagnosis() {
+        var nanos = new AtomicLong();
+        var recent = new RecentRefusals(nanos::get);
+        NodeFacts facts = new NodeFacts() {
+            @Override
+            public Duration uptime() {
+                return Duration.ZERO;
+            }
+
+            @Override
+            public ZooKeeper zookeeper() {
+                return new ZooKeeper("connected", "embedded");
+            }
+
+            @Override
+            public Set<String> alive() {
+                return Set.of();
+            }
+
+            @Override
+            public Set<String> suspected() {
+                return Set.of();
+            }
+
+            @Override
+            public Optional<DiskShortage> diskShortage() {
+                return Optional.of(new DiskShortage(Path.of("data"), 1, 2));
+            }
+
+            @Override
+            public Optional<RecentRefusals> recentRefusals() {
+                return Optional.of(recent);
+            }
+        };
+        String set = "(?m)^parley_writes_refused.reason=\"(\\S+)\". 1";
+        try (var refusing = TestServer.start(facts)) {
+            refusing.put("/v1/kv/ready", "");
+            RefusalReason.of(new Replica.Result.NotApplied(Replica.Refusal.ENSEMBLE_QUOTA))
+                    .ifPresent(recent::add);
+            await().until(
+                            () -> names(set, refusing.get("/metrics").body()),
+                            Set.of("disk-full", "zookeeper-quota")::equals);
+            assertEquals(
+                    List.of("disk-full", "zookeeper-quota"),
+                    refusing.get("/v1/diagnosis").json().findValuesAsText("kind"));
+            nanos.addAndGet(Duration.ofMinutes(2).toNanos());
+            assertEquals(
+                    Set.of("disk-full"), names(set, refusing.get("/metrics").body()));
+        }
     }
 }

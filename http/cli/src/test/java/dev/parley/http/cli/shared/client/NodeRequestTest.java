@@ -21,10 +21,12 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateExpiredException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import javax.net.ssl.SSLException;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -249,5 +251,13 @@ final class NodeRequestTest {
         assertEquals(
                 "cannot resolve the host name in http://node.example:7070; check --endpoint or PARLEY_ENDPOINT",
                 UrlExchange.describeUnreachable(node, new UnknownHostException("node.example")));
+    }
+
+    @Test
+    void anExpiredCertificateIsNotBlamedOnTheCaFile() {
+        String advice = UrlExchange.describeUnreachable(
+                NodeUrl.parse("https://127.0.0.1:7070").orElseThrow(),
+                new SSLException(new CertificateExpiredException()));
+        assertTrue(advice.contains("renew the certificate"), advice);
     }
 }
