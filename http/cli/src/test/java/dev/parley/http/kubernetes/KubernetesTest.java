@@ -135,7 +135,7 @@ final class KubernetesTest {
     void unreachableNodesRaiseAnAlert() {
         String job = nodes(base).content().at("/spec/serviceName").asText();
         assertTrue(of("PrometheusRule", base).getFirst().content().findValuesAsText("expr").stream()
-                .anyMatch(rule -> rule.startsWith("up{job=\"" + job + "\"} == 0")));
+                .anyMatch(rule -> rule.startsWith("up{job=~\"parley|" + job + "\"} == 0")));
     }
 
     @Test

@@ -51,8 +51,8 @@ final class MemberCheck {
         members.stream()
                 .filter(member -> !isRunning(member) && !missingVoters.contains(id(member)) && !isStalled(id(member)))
                 // The node that was asked is running, whatever its outdated list says.
-.filter(member -> !id(member).equals(status.path("node").asText()))
-.forEach(member -> findings.add(absentMember(member)));
+                .filter(member -> !id(member).equals(status.path("node").asText()))
+                .forEach(member -> findings.add(absentMember(member)));
         missingVoters.stream().filter(voter -> !isStalled(voter)).forEach(voter -> findings.add(missingVoter(voter)));
         List<String> versions = members.stream()
                 .filter(member -> isRunning(member) && member.has("version"))

@@ -101,7 +101,9 @@ public final class NodeCheckup {
 
     List<NodeFinding> findings() {
         List<NodeFinding> findings = new ArrayList<>();
-        facts.connectionFailures().stream().filter(failure -> !isSymptom(failure)).forEach(failure -> findings.add(new NodeFinding(
+        facts.connectionFailures().stream()
+                .filter(failure -> !isSymptom(failure))
+                .forEach(failure -> findings.add(new NodeFinding(
                         "connection", failure.text(), failure.cause().remedy())));
         Stream.of(RefusalReason.values())
                 .filter(this::refuses)
@@ -119,11 +121,13 @@ public final class NodeCheckup {
     }
 
     /** The node's own server closes each connection for as long as it has no quorum, whatever the cause. */
-private boolean isSymptom(FailedConnection failure) {
-return failure.port() == FailedConnection.Port.CLIENT && failure.cause() == FailureCause.CLOSED && facts.zookeeper().mode().equals("embedded");
-}
+    private boolean isSymptom(FailedConnection failure) {
+        return failure.port() == FailedConnection.Port.CLIENT
+                && failure.cause() == FailureCause.CLOSED
+                && facts.zookeeper().mode().equals("embedded");
+    }
 
-private NodeFinding explain(RefusalReason reason) {
+    private NodeFinding explain(RefusalReason reason) {
         NodeFinding general = reason.finding();
         String problem = replica.status().problem();
         String why = problem.isEmpty() ? facts.waitingFor() : problem;
