@@ -277,7 +277,7 @@ public final class Channels implements PeerService, AutoCloseable {
                     topic(name, Claimant.NODE).ifPresent(topic -> receive(name, topic, messages, dropped));
                 }
             }
-            case TopicMessage.Newest(var positions) -> sendMissing(from.node(), positions);
+            case TopicMessage.Newest theirs -> sendMissing(from.node(), theirs);
         }
     }
 
@@ -296,10 +296,13 @@ public final class Channels implements PeerService, AutoCloseable {
         removeIfEmpty(name, topic);
     }
 
-    private void sendMissing(String node, SortedMap<String, Position> theirs) {
+    private void sendMissing(String node, TopicMessage.Newest theirs) {
         synchronized (topics) {
             topics.forEach((name, topic) -> {
-                Position position = theirs.getOrDefault(name, Position.START);
+                if (!theirs.includes(name)) {
+                    return;
+                }
+                Position position = theirs.positions().getOrDefault(name, Position.START);
                 List<Topic.Sent> missing = topic.missing(position, ROUND_MESSAGES_MAX, ROUND_BYTES_MAX);
                 Position dropped = topic.droppedAfter(position);
                 if (!missing.isEmpty() || !dropped.equals(Position.START)) {
@@ -313,7 +316,8 @@ public final class Channels implements PeerService, AutoCloseable {
     @Override
     public void connected(PeerIdentity peer, LinkType lane) {
         met(Publisher.of(peer));
-        mesh.send(peer.node(), SERVICE, lane == LinkType.CONTROL ? Priority.EVENTS : Priority.DATA, newest().encode());
+        Priority priority = lane == LinkType.CONTROL ? Priority.EVENTS : Priority.DATA;
+        newest().forEach(part -> mesh.send(peer.node(), SERVICE, priority, part));
     }
 
     private void met(Publisher process) {
@@ -332,15 +336,17 @@ public final class Channels implements PeerService, AutoCloseable {
         }
     }
 
-    private TopicMessage newest() {
+    private List<Bytes> newest() {
+        SortedMap<String, Position> positions = new TreeMap<>();
         synchronized (topics) {
-            SortedMap<String, Position> positions = new TreeMap<>();
             topics.forEach((name, topic) -> {
                 topic.refresh(running);
                 positions.put(name, topic.newest());
             });
-            return new TopicMessage.Newest(positions);
         }
+        return TopicMessage.Newest.split(positions, LinkType.MESSAGE_BYTES_MAX / 4 * 3).stream()
+                .map(TopicMessage::encode)
+                .toList();
     }
 
     /** Not by who publishes: that may be the thread that applies the log. What was published before {@link #close} still goes out. */
@@ -391,9 +397,9 @@ public final class Channels implements PeerService, AutoCloseable {
         comparing = Optional.of(Thread.currentThread());
         var schedule = new RepeatSchedule(ROUNDS_PER_IDLE_COMPARISON);
         while (!closed.get()) {
-            Bytes positions = newest().encode();
+            List<Bytes> positions = newest();
             if (schedule.isDue(positions, mesh.reachable())) {
-                mesh.sendToAll(SERVICE, Priority.DATA, positions);
+                positions.forEach(part -> mesh.sendToAll(SERVICE, Priority.DATA, part));
             }
             deletions.maintain();
             areAllReachable = mesh.reachable().containsAll(mesh.peers());

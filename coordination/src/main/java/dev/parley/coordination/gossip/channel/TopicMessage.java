@@ -5,6 +5,7 @@ import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Malformed;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -14,8 +15,36 @@ sealed interface TopicMessage {
     /** @param dropped what the receiver lacks and the sender has dropped. It is encoded last, where older releases ignore it. */
     record Published(String topic, List<Topic.Sent> messages, Position dropped) implements TopicMessage {}
 
-    /** How far the sender is in each topic. */
-    record Newest(SortedMap<String, Position> positions) implements TopicMessage {}
+    /**
+     * How far the sender is in each topic within a range of names. The range is encoded last, where older releases ignore it.
+     *
+     * @param until the first name after the range; empty if the range has no end
+     */
+    record Newest(SortedMap<String, Position> positions, String from, String until) implements TopicMessage {
+        /** Splits the positions into messages of about this size, because after many starts they exceed what a link can carry. */
+        static List<Newest> split(SortedMap<String, Position> positions, int bytesMax) {
+            List<Newest> parts = new ArrayList<>();
+            String from = "";
+            int bytes = 0;
+            for (var topic : positions.entrySet()) {
+                int size = topic.getValue().seen().keySet().stream()
+                        .mapToInt(publisher -> Short.BYTES + publisher.node().length() + 2 * Long.BYTES)
+                        .sum();
+                if (bytes > 0 && bytes + size > bytesMax) {
+                    parts.add(new Newest(positions.subMap(from, topic.getKey()), from, topic.getKey()));
+                    from = topic.getKey();
+                    bytes = 0;
+                }
+                bytes += size;
+            }
+            parts.add(new Newest(positions.tailMap(from), from, ""));
+            return parts;
+        }
+
+        boolean includes(String topic) {
+            return topic.compareTo(from) >= 0 && (until.isEmpty() || topic.compareTo(until) < 0);
+        }
+    }
 
     default Bytes encode() {
         BinaryWriter out = new BinaryWriter(256);
@@ -30,9 +59,10 @@ sealed interface TopicMessage {
                     write(out, dropped);
                 }
             }
-            case Newest(var positions) -> {
+            case Newest(var positions, String from, String until) -> {
                 out.u8(2).i32(positions.size());
                 positions.forEach((topic, position) -> write(out.text(topic), position));
+                out.text(from).text(until);
             }
         }
         return out.toBytes();
@@ -55,7 +85,7 @@ sealed interface TopicMessage {
                 for (int i = 0; i < topics; i++) {
                     positions.put(in.text(), position(in, content.size()));
                 }
-                yield new Newest(positions);
+                yield in.isAtEnd() ? new Newest(positions, "", "") : new Newest(positions, in.text(), in.text());
             }
             default -> throw new Malformed("unknown channel message type");
         };

@@ -8,6 +8,7 @@ import dev.parley.store.data.Bytes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class TopicTest {
@@ -122,7 +123,25 @@ class TopicTest {
                 new TopicMessage.Published("t", List.of(new Topic.Sent(message(TWO, 3), 2)), Position.of(ONE, 4));
         assertEquals(published, TopicMessage.decode(published.encode()));
         TopicMessage newest =
-                new TopicMessage.Newest(new java.util.TreeMap<>(Map.of("t", Position.of(Map.of(ONE, 5L, TWO, 7L)))));
+                new TopicMessage.Newest(new TreeMap<>(Map.of("t", Position.of(Map.of(ONE, 5L, TWO, 7L)))), "a", "u");
         assertEquals(newest, TopicMessage.decode(newest.encode()));
+    }
+
+    @Test
+    void largePositionsAreSplitIntoRangesThatCoverEachNameOnce() {
+        var positions = new TreeMap<String, Position>();
+        List.of("b", "d", "f", "h", "j").forEach(name -> positions.put(name, Position.of(ONE, 1)));
+
+        List<TopicMessage.Newest> parts = TopicMessage.Newest.split(positions, 40);
+
+        assertEquals(3, parts.size());
+        for (String name : List.of("a", "b", "e", "f", "j", "k")) {
+            assertEquals(
+                    List.of(positions.containsKey(name)),
+                    parts.stream()
+                            .filter(part -> part.includes(name))
+                            .map(part -> part.positions().containsKey(name))
+                            .toList());
+        }
     }
 }
