@@ -5,6 +5,20 @@ import { ago, moment, number } from '../../lib/format.js';
 import { button, empty, failure, loading, panel, table } from '../../lib/parts.js';
 import { opener } from './parts.js';
 
+/** Begins the names of the groups that hold the users of chat rooms, which only the chat's API can read. */
+const ROOM = 'chat room ';
+
+/**
+ * @param {string} group
+ * @param {AbortSignal} signal
+ * @returns {Promise<object[]>}
+ */
+async function membersOf(group, signal) {
+  if (!group.startsWith(ROOM)) return (await get(at('/v1/groups', group), {}, signal)).members;
+  const { users } = await get(`${at('/v1/chat/rooms', group.slice(ROOM.length))}/presence`, {}, signal);
+  return users.map(({ user, node, since }) => ({ member: user, node, joined_at: since, data: null }));
+}
+
 /**
  * @param {AbortSignal} signal
  * @param {(params: {name: string}) => void} go
@@ -37,8 +51,8 @@ export function groupView({ name, signal, go }) {
   const list = h('div', loading('members'));
   repeat(2000, signal, async () => {
     try {
-      const { members } = await get(at('/v1/groups', name), {}, signal);
-      fill(list, members.length === 0 ? empty('No members', 'A member joins with a PUT request, and stays as long as it repeats the request.') : table(name, [
+      const members = await membersOf(name, signal);
+      fill(list, members.length === 0 ? empty('No members', name.startsWith(ROOM) ? 'Nobody is connected to this room.' : 'A member joins with a PUT request, and stays as long as it repeats the request.') : table(name, [
         { name: 'Member', cell: ({ member }) => h('strong', member) },
         { name: 'Node', cell: ({ node }) => node },
         { name: 'Joined', cell: ({ joined_at: since }) => h('time', { datetime: since, title: moment(since) }, ago(since)) },

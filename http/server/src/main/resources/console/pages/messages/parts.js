@@ -11,13 +11,17 @@ export function opener(label, go, hint) {
   return h('form.line', { onsubmit(event) { event.preventDefault(); go({ name: name.value }); } }, field(label, name), h('button.button', 'Open'), h('p.soft', hint));
 }
 
-/** Lines as they come, which follow the end while it is in sight. @returns { node, add(at, who, text) } */
+/** Lines as they come, which follow the end while it is in sight. @returns { node, clear(), add(at, who, text) } */
 export function talk(label, nothing) {
   const list = h('ol');
   const lines = h('div.talk', { tabindex: '0', 'aria-label': label, role: 'log' }, list);
   const node = h('div', h('p.soft.content', nothing));
   return {
     node,
+    clear() {
+      list.replaceChildren();
+      fill(node, h('p.soft.content', nothing));
+    },
     add(at, who, text) {
       if (!lines.isConnected) fill(node, lines);
       const isAtEnd = lines.scrollTop + lines.clientHeight > lines.scrollHeight - 20;

@@ -1,6 +1,6 @@
 // Chat rooms.
 import { at, follow, get, write } from '../../lib/api.js';
-import { fill, h } from '../../lib/dom.js';
+import { fill, h, repeat } from '../../lib/dom.js';
 import { ago, number } from '../../lib/format.js';
 import { button, failure, field, loading, panel, table, tell } from '../../lib/parts.js';
 import { may } from '../../lib/permissions.js';
@@ -27,15 +27,29 @@ function room(name, signal, go) {
   const lines = talk(`Messages in ${name}`, 'No messages yet.');
   const user = h('input', { value: localStorage.getItem(USER) ?? '', placeholder: 'Guest', onchange() { localStorage.setItem(USER, user.value); } });
   const seen = new Set();
+  let first = null;
   const add = (message) => {
     if (!message.text || seen.has(message.id)) return;
     seen.add(message.id);
-    lines.add(message.at, message.user, message.text);
+    first ??= message;
+    const sender = message.authenticated_user ?? message.user;
+    lines.add(message.at, sender === message.user ? sender : `${message.user} (sent by ${sender})`, message.text);
   };
   const load = () => get(`${path}/messages`, { limit: 100 }, signal).then(({ messages }) => messages.forEach(add), (problem) => !signal.aborted && tell(problem));
   // The stream begins before the last messages are read, so that none is missed in between.
   follow(`${path}/events`, {}, { signal, told: ({ data }) => add(data), missed: load }).catch(tell);
   load();
+  // No event announces the deletion of a room, so the page checks that its first message still exists.
+  repeat(5000, signal, async () => {
+    if (!first) return;
+    const { id, stamp, node } = first;
+    const page = await get(`${path}/messages`, { before: `${stamp + 1}-${node}`, limit: 20 }, signal).catch(() => null);
+    if (!page || page.messages.some((message) => message.id === id)) return;
+    first = null;
+    seen.clear();
+    lines.clear();
+    await load();
+  });
   const place = panel(name, lines.node, may('write', 'chat', name) && h('div.content',
     writer(`Write to ${name}`, (text) => write('POST', `${path}/messages`, { body: { text, ...(user.value && { user: user.value }) } }), field('Your name', user))));
   place.querySelector('header').append(h('div.end', button('All rooms', () => go({ name: null }))));

@@ -164,8 +164,31 @@ final class ChatPageBrowserTest {
             assertThat(news).hasText("ann: <b>news</b>");
             assertEquals(0, ben.locator("#log b").count(), "what people write is text");
             Chromium.assertReadable(ben);
+            assertDeletedTextLeaves(ben, openRoomInConsole());
             enterWithToken(ben, enforceRights());
         }
+    }
+
+    private Page openRoomInConsole() {
+        Page console = chromium.open();
+        console.navigate("http://127.0.0.1:" + port + "/console/messages?view=groups");
+        Chromium.button(console, "chat room lobby").click();
+        assertThat(console.locator("tbody strong")).hasText(new String[] {"ann", "ben"});
+        console.navigate("http://127.0.0.1:" + port + "/console/messages?view=rooms&name=lobby");
+        assertThat(console.getByRole(AriaRole.LOG)).containsText("line 54");
+        return console;
+    }
+
+    private void assertDeletedTextLeaves(Page chat, Page console) {
+        try (KvClient client = new KvClient()) {
+            assertEquals(
+                    204, client.send(port, "DELETE", "/v1/chat/rooms/lobby", "").status());
+            client.send(port, "POST", "/v1/chat/rooms/lobby/messages", "{\"text\":\"afresh\"}");
+        }
+        awaitShown(chat, List.of("afresh"));
+        assertThat(chat.getByRole(AriaRole.LOG)).not().containsText("news");
+        assertThat(console.getByRole(AriaRole.LOG).locator("span")).hasText(new String[] {"afresh"});
+        console.close();
     }
 
     /** @return a token for the room */
