@@ -18,7 +18,7 @@ export function channelView({ name, signal, go }) {
   const lines = talk(`Messages in ${name}`, 'No messages yet.');
   const add = ({ at: time, node, data }) => lines.add(time, node, JSON.stringify(data));
   const told = ({ event, data }) => {
-    if (event === 'gap') lines.add(new Date().toISOString(), '', 'Some messages may be missing here.');
+    if (event === 'gap') lines.addGap();
     else if (data.data !== undefined) add(data);
   };
   get(path, {}, signal).then(async ({ messages, next }) => {

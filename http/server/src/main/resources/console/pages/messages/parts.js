@@ -11,7 +11,7 @@ export function opener(label, go, hint) {
   return h('form.line', { onsubmit(event) { event.preventDefault(); go({ name: name.value }); } }, field(label, name), h('button.button', 'Open'), h('p.soft', hint));
 }
 
-/** Lines as they come, which follow the end while it is in sight. @returns { node, clear(), add(at, who, text) } */
+/** Lines as they come, which follow the end while it is in sight. @returns { node, clear(), addGap(), add(at, who, text) } */
 export function talk(label, nothing) {
   const list = h('ol');
   const lines = h('div.talk', { tabindex: '0', 'aria-label': label, role: 'log' }, list);
@@ -21,6 +21,9 @@ export function talk(label, nothing) {
     clear() {
       list.replaceChildren();
       fill(node, h('p.soft.content', nothing));
+    },
+    addGap() {
+      this.add(new Date().toISOString(), '', 'Some messages may be missing here.');
     },
     add(at, who, text) {
       if (!lines.isConnected) fill(node, lines);

@@ -36,8 +36,9 @@ function room(name, signal, go) {
     lines.add(message.at, sender === message.user ? sender : `${message.user} (sent by ${sender})`, message.text);
   };
   const load = () => get(`${path}/messages`, { limit: 100 }, signal).then(({ messages }) => messages.forEach(add), (problem) => !signal.aborted && tell(problem));
+  const told = ({ event, data }) => (event === 'gap' ? lines.addGap() : add(data));
   // The stream begins before the last messages are read, so that none is missed in between.
-  follow(`${path}/events`, {}, { signal, told: ({ data }) => add(data), missed: load }).catch(tell);
+  follow(`${path}/events`, {}, { signal, told, missed: load }).catch(tell);
   load();
   // No event announces the deletion of a room, so the page checks that its first message still exists.
   repeat(5000, signal, async () => {

@@ -217,5 +217,13 @@ final class ChatPageBrowserTest {
         say(page, "with a token");
         assertThat(messages(page).last()).hasText("with a token");
         assertFalse(page.url().contains("parley_"));
+        assertThat(page.locator("#log .who").last()).hasText("ben");
+
+        page.navigate(page.url().replace("user=ben", "user=ann"));
+        awaitConnected(page);
+        say(page, "under another name");
+        assertThat(page.locator("#log .who").last()).hasText("ann (sent by ben)");
+        page.reload();
+        assertThat(page.locator("#log .who").last()).hasText("ann (sent by ben)");
     }
 }

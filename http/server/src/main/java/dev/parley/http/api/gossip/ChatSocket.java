@@ -269,6 +269,9 @@ final class ChatSocket implements WebSocketHandler {
                     json.name("id").text(message.id().text());
                     json.name("stamp").number(message.id().stamp());
                     json.name("durable_on").number(durableOn);
+                    if (!message.authenticatedUser().isEmpty()) {
+                        json.name("authenticated_user").text(message.authenticatedUser());
+                    }
                 }));
             case Chat.Result.TooManyRooms() -> error(Outcomes.limitReached(CountedLimit.ROOMS), frame.clientId());
             case Chat.Result.Refused(String why) -> throw new WebSocketClosing(WebSocketClosing.OVERLOADED, why);
