@@ -45,7 +45,7 @@ final class HostCheck {
         return switch (requirement) {
             case BRIDGE -> containers && Workloads.WITH_WORKERS.contains(workload);
             case JAVA_COMPILER -> workload.equals("real-clients");
-            case LINUX, ROOT, C_COMPILER -> false;
+            case LINUX, ROOT, C_COMPILER, FAKETIME -> false;
         };
     }
 
@@ -54,7 +54,7 @@ final class HostCheck {
             case ROOT -> containers && Faults.needDataDirectories(List.of(fault));
             case BRIDGE -> containers && Faults.need(Ability.SLOW_NETWORK, List.of(fault));
             case C_COMPILER -> Faults.need(Ability.DISK_DELAYS, List.of(fault));
-            case LINUX, JAVA_COMPILER -> false;
+            case LINUX, FAKETIME, JAVA_COMPILER -> false;
         };
     }
 }

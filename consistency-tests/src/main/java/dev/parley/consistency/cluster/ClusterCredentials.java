@@ -10,9 +10,13 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
+import java.security.cert.PKIXBuilderParameters;
+import java.time.Instant;
+import java.util.Date;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import javax.net.ssl.CertPathTrustManagerParameters;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
@@ -33,16 +37,31 @@ public final class ClusterCredentials {
 
     /** Returns the credentials of an anonymous client. */
     static ClusterCredentials trusting(Path caFile) {
+        return new ClusterCredentials(
+                Optional.of(context(caFile, Optional.empty())), Map.of(), Map.of("PARLEY_CA_FILE", caFile.toString()));
+    }
+
+    /** Returns the same credentials for a client whose clock shows this time when it checks a certificate. */
+    ClusterCredentials at(Instant time) {
+        Optional<Path> caFile =
+                Optional.ofNullable(environment.get("PARLEY_CA_FILE")).map(Path::of);
+        return new ClusterCredentials(caFile.map(file -> context(file, Optional.of(time))), headers, environment);
+    }
+
+    private static SSLContext context(Path caFile, Optional<Instant> time) {
         try (InputStream ca = Files.newInputStream(caFile)) {
             KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
             trusted.load(null, null);
             trusted.setCertificateEntry(
                     "ca", CertificateFactory.getInstance("X.509").generateCertificate(ca));
             TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(trusted);
+            var checks = new PKIXBuilderParameters(trusted, null);
+            checks.setRevocationEnabled(false);
+            time.map(Date::from).ifPresent(checks::setDate);
+            trust.init(new CertPathTrustManagerParameters(checks));
             SSLContext tls = SSLContext.getInstance("TLS");
             tls.init(null, trust.getTrustManagers(), null);
-            return new ClusterCredentials(Optional.of(tls), Map.of(), Map.of("PARLEY_CA_FILE", caFile.toString()));
+            return tls;
         } catch (IOException | GeneralSecurityException unreadable) {
             throw new ClusterException("could not read " + caFile, unreadable);
         }

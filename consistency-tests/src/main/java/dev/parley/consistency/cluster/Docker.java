@@ -275,14 +275,7 @@ public final class Docker implements Cluster {
                 .ifPresent(overlay -> binds.add(new Bind(overlay.toString(), new Volume(OVERLAY), AccessMode.ro)));
         security.ifPresent(secure -> settings.putAll(secure.settings(name)));
         if (kind.shiftableClocks()) {
-            String architecture = System.getProperty("os.arch").equals("aarch64") ? "aarch64" : "x86_64";
-            settings.put("LD_PRELOAD", "/usr/lib/" + architecture + "-linux-gnu/faketime/libfaketimeMT.so.1");
-            settings.put("FAKETIME_TIMESTAMP_FILE", CLOCK_OFFSET);
-            settings.put("FAKETIME_CACHE_DURATION", "1");
-            settings.put("FAKETIME_DONT_FAKE_MONOTONIC", "1");
-            // This workaround of libfaketime would make timed waits of the JVM return at once.
-            settings.put("FAKETIME_FORCE_MONOTONIC_FIX", "0");
-            settings.put("DONT_FAKE_MONOTONIC", "1");
+            settings.putAll(FakeTime.environment(Path.of(CLOCK_OFFSET)));
         }
         Optional<DiskDelays> diskDelays = Optional.empty();
         if (kind.diskDelays()) {

@@ -1,5 +1,6 @@
 package dev.parley.consistency.cluster;
 
+import java.nio.file.Files;
 import java.util.List;
 
 /** Something that a fault or workload needs from the machine that runs the suite, beyond Docker's API and published ports. */
@@ -10,6 +11,7 @@ public enum HostRequirement {
     BRIDGE("connections from the containers to the host; use a Docker engine that runs directly on this Linux machine,"
             + " not Docker Desktop or rootless Docker"),
     C_COMPILER("Linux and a C compiler named cc; on Debian, install gcc and libc6-dev"),
+    FAKETIME("libfaketime; on Debian or Ubuntu, install the package of that name"),
     JAVA_COMPILER("a Java compiler; set PARLEY_JAVA_HOME to a JDK 21 or newer");
 
     private final String needAndRemedy;
@@ -25,6 +27,7 @@ public enum HostRequirement {
             case ROOT -> LINUX.isMet() && succeeds("[ \"$(id -u)\" = 0 ]");
             case BRIDGE -> DockerNetwork.hasGatewayOnThisMachine();
             case C_COMPILER -> LINUX.isMet() && succeeds("command -v cc");
+            case FAKETIME -> Files.exists(FakeTime.LIBRARY);
             case JAVA_COMPILER -> ModuleLayer.boot().findModule("jdk.compiler").isPresent();
         };
     }

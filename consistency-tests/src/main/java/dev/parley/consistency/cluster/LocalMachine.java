@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -21,7 +22,6 @@ public final class LocalMachine implements Machine {
     private static final int LOG_BYTES = 256 << 10;
 
     private final String name;
-    private final URI url;
     private final List<String> command;
     private final Map<String, String> settings;
     private final Path log;
@@ -29,6 +29,8 @@ public final class LocalMachine implements Machine {
     private final List<Integer> earlierExitCodes = new ArrayList<>();
     private Optional<Process> started = Optional.empty();
     private Optional<DiskDelays> diskDelays = Optional.empty();
+    private URI url;
+    private Supplier<ClusterCredentials> credentials = () -> ClusterCredentials.NONE;
     private boolean paused;
 
     /**
@@ -100,6 +102,19 @@ public final class LocalMachine implements Machine {
     /** Changes an environment variable for the following starts. */
     void changeSetting(String variable, UnaryOperator<String> change) {
         settings.put(variable, change.apply(settings.getOrDefault(variable, "")));
+    }
+
+    /** Makes the following starts require TLS, with the certificates in this directory. */
+    void requireTls(Path certificates, Supplier<ClusterCredentials> ofClients) {
+        settings.put("PARLEY_TLS_MODE", "require");
+        settings.put("PARLEY_TLS_DIRECTORY", certificates.toString());
+        url = URI.create("https://" + url.getAuthority());
+        credentials = ofClients;
+    }
+
+    @Override
+    public ClusterCredentials credentials() {
+        return credentials.get();
     }
 
     /** Makes the file calls of the following starts subject to {@link #diskDelays}. */

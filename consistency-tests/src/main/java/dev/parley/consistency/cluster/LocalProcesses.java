@@ -9,12 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A cluster of local processes. Their network, clocks and disk space are those of this machine and cannot be disturbed. */
 public final class LocalProcesses implements Cluster {
+    static final String SECRET = "a-secret-for-the-suite-only";
 
     private final Path directory;
     private final List<LocalMachine> machines = new ArrayList<>();
@@ -39,6 +41,17 @@ public final class LocalProcesses implements Cluster {
     /** @param diskDelays whether the nodes' file calls can be stalled or slowed, which requires a C compiler */
     public LocalProcesses(
             NodeBuild build, int nodes, Path directory, Map<String, String> environment, boolean diskDelays) {
+        this(build, nodes, directory, environment, diskDelays, machine -> {});
+    }
+
+    /** @param prepare is called for each node before its first start */
+    LocalProcesses(
+            NodeBuild build,
+            int nodes,
+            Path directory,
+            Map<String, String> environment,
+            boolean diskDelays,
+            Consumer<LocalMachine> prepare) {
         if (diskDelays) {
             DiskDelays.requireCompiler();
         }
@@ -53,7 +66,7 @@ public final class LocalProcesses implements Cluster {
                 .collect(Collectors.joining(","));
         Map<String, String> common = new HashMap<>(environment);
         common.put("PARLEY_CLUSTER_ID", "consistency");
-        common.put("PARLEY_CLUSTER_SECRET", "a-secret-for-the-suite-only");
+        common.put("PARLEY_CLUSTER_SECRET", SECRET);
         common.putIfAbsent("PARLEY_ZOOKEEPER_SESSION_TIMEOUT", "4s");
         common.putIfAbsent("PARLEY_PROCESSES_CALLBACK_HOSTS", suiteAddress());
         guestSettings = new HashMap<>(common);
@@ -82,6 +95,7 @@ public final class LocalProcesses implements Cluster {
             machines.forEach(machine ->
                     machine.installDiskDelays(real.resolve(machine.name() + "-delays"), real.resolve(machine.name())));
         }
+        machines.forEach(prepare);
         machines.forEach(Machine::start);
     }
 

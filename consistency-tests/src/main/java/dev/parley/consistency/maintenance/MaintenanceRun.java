@@ -11,6 +11,7 @@ import dev.parley.consistency.cluster.ClusterException;
 import dev.parley.consistency.cluster.Machine;
 import dev.parley.consistency.run.Plan;
 import dev.parley.consistency.run.Recorder;
+import dev.parley.consistency.run.RoundsOutcome;
 import dev.parley.consistency.run.RunFiles;
 import dev.parley.consistency.run.RunOutcome;
 import dev.parley.consistency.run.TestBed;
@@ -36,12 +37,6 @@ public final class MaintenanceRun {
 
     private static final Duration SETTLING = Duration.ofSeconds(5);
     private static final Duration SAMPLE = Duration.ofSeconds(2);
-
-    /**
-     * @param rounds how many rounds were completed
-     * @param readyAfterMillis how long each start of a node took
-     */
-    public record Result(RunOutcome outcome, int rounds, List<Long> readyAfterMillis) {}
 
     private final List<MaintenanceAction> actions;
     private final Consumer<String> progress;
@@ -83,7 +78,7 @@ public final class MaintenanceRun {
      * @param directory gets the nodes' logs
      * @param seed decides the order of the pairs and of the nodes, and so the node that the neighbours load
      */
-    public Result run(TestBed bed, Path directory, int rounds, long seed) throws InterruptedException {
+    public RoundsOutcome run(TestBed bed, Path directory, int rounds, long seed) throws InterruptedException {
         long begun = System.nanoTime();
         List<String> order = new ArrayList<>(List.of("n1", "n2", "n3"));
         Collections.rotate(order, Math.floorMod(seed, order.size()));
@@ -117,7 +112,7 @@ public final class MaintenanceRun {
                             recorder.history(),
                             verdict,
                             took);
-                    return new Result(outcome, completed, site.readyAfterMillis());
+                    return new RoundsOutcome(outcome, completed, site.readyAfterMillis());
                 }
             } catch (FailedCall failure) {
                 throw new ClusterException("the soak could not be set up: " + failure.error(), failure);

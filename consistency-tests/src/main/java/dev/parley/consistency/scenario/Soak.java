@@ -2,6 +2,7 @@ package dev.parley.consistency.scenario;
 
 import dev.parley.consistency.checker.Finding;
 import dev.parley.consistency.checker.Validity;
+import dev.parley.consistency.checker.Verdict;
 import dev.parley.consistency.cluster.Ability;
 import dev.parley.consistency.cluster.Cluster;
 import dev.parley.consistency.cluster.ClusterException;
@@ -9,6 +10,8 @@ import dev.parley.consistency.cluster.NodeBuild;
 import dev.parley.consistency.history.HistoryEvent;
 import dev.parley.consistency.json.Json;
 import dev.parley.consistency.run.RepeatOptions;
+import dev.parley.consistency.run.RoundsOutcome;
+import dev.parley.consistency.run.RunFiles;
 import dev.parley.consistency.run.RunOutcome;
 import dev.parley.consistency.run.Runner;
 import dev.parley.consistency.run.Scenario;
@@ -20,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -29,7 +33,8 @@ import java.util.function.Predicate;
  *
  * @param summary one line for {@code parley soak --list}
  * @param rounds how many the full form has
- * @param needs {@link Ability#NETWORK} when the soak needs containers, and {@link Ability#DISK_DELAYS} when it stalls or slows disks
+ * @param needs {@link Ability#NETWORK} when the soak needs containers, {@link Ability#DISK_DELAYS} when it stalls or slows disks, and
+ *     {@link Ability#CLOCK} when it shifts the calendar
  */
 public record Soak(String name, String summary, int rounds, Ability needs, Script script) {
     private static final int CLIENTS = 6;
@@ -67,7 +72,25 @@ public record Soak(String name, String summary, int rounds, Ability needs, Scrip
 
     /** The arguments of one {@link Soak#run}, and the command that repeats it. */
     record Order(
-            TestBed bed, Path directory, String command, int rounds, int rate, long seed, Consumer<String> progress) {}
+            TestBed bed, Path directory, String command, int rounds, int rate, long seed, Consumer<String> progress) {
+
+        /** Writes the report of a soak that has performed its own rounds. The options complete the command that repeats it. */
+        RunOutcome report(RoundsOutcome result, String options) {
+            RunOutcome run = result.outcome();
+            Verdict verdict = run.verdict()
+                    .and(Verdict.valid(Map.of(
+                            Rounds.SHOWN,
+                            Json.of(result.rounds()),
+                            Rounds.READY_AFTER_MILLIS,
+                            new Json.Array(result.readyAfterMillis().stream()
+                                    .map(Json::of)
+                                    .toList()))));
+            var outcome =
+                    new RunOutcome(run.plan(), run.cluster(), run.guarantee(), run.history(), verdict, run.took());
+            RunFiles.write(directory, outcome, command + options);
+            return outcome;
+        }
+    }
 
     /** A cluster that was started, and what happens to it in each round. */
     record Start(Cluster cluster, Round round) {}

@@ -1,5 +1,6 @@
 package dev.parley.consistency.scenario;
 
+import dev.parley.consistency.aging.AgingRun;
 import dev.parley.consistency.client.Api;
 import dev.parley.consistency.cluster.Ability;
 import dev.parley.consistency.fault.Churn;
@@ -167,7 +168,16 @@ public final class Soaks {
                     4,
                     Ability.DISK_DELAYS,
                     SMALL_VALUES,
-                    ReadStallRound::start));
+                    ReadStallRound::start),
+            new Soak(
+                    AgingRun.NAME,
+                    "ages a secure cluster by 73 days a round, with restarts and replaced disks; requires libfaketime",
+                    AgingRun.STEPS_OF_TWO_YEARS,
+                    Ability.CLOCK,
+                    order -> order.report(
+                            AgingRun.run(
+                                    order.bed(), order.directory(), order.rounds(), order.seed(), order.progress()),
+                            "")));
 
     private Soaks() {}
 
