@@ -88,7 +88,7 @@ final class BatchContext {
     }
 
     /**
-     * The time of the batch for comparisons with a node's clock. The agreed time is unsuitable for those: it stays ahead after a leader's
+     * The time of the batch for comparisons with a node's clock. The agreed time is unsuitable for those: it can stay ahead after a leader's
      * clock was, and it lags after an outage until the next tick.
      */
     long wallMillis() {

@@ -3,6 +3,7 @@ package dev.parley.store.state;
 import static dev.parley.store.state.StateScript.put;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.view.ClusterState;
 import java.time.Duration;
@@ -61,6 +62,53 @@ final class ClusterClockTest {
 
         assertEquals(253_402_300_799_999L, timeOfAWriteAt(Long.MAX_VALUE));
         assertEquals(253_402_300_799_999L, timeOfAWriteAt(Long.MIN_VALUE));
+    }
+
+    @Test
+    void changesGetTheRightDateAgainAfterALeadersClockWasAhead() {
+        long epoch = beginAt(EntryCodec.LEVEL_OF_LASTING_CHAT);
+
+        for (long now = NOW; now < NOW + 1_000_000; now += 200_000) {
+            tickFor(epoch, YEAR_2036, 100);
+            tickFor(epoch, now + 100_000, 100);
+            assertEquals(now + 200_000, timeOfAWriteAt(now + 200_000));
+        }
+    }
+
+    @Test
+    void aLeaderWhoseClockIsBehindDoesNotBackdateChanges() {
+        long epoch = beginAt(EntryCodec.LEVEL_OF_LASTING_CHAT);
+        tickFor(epoch, 1_000, 2);
+        assertEquals(NOW, timeOfAWriteAt(3_000));
+
+        // An outage of two minutes cannot explain a step back of five.
+        tickFor(epoch, NOW + 120_000, 601);
+        tickFor(epoch, NOW + 420_000, 1);
+        assertEquals(NOW + 720_000, timeOfAWriteAt(NOW + 420_000));
+    }
+
+    @Test
+    void belowItsFormatLevelAJumpStaysAsOnReleasedNodes() {
+        long epoch = beginAt(EntryCodec.LEVEL_OF_LASTING_CHAT - 1);
+        tickFor(epoch, YEAR_2036, 1);
+        tickFor(epoch, NOW, 1);
+
+        assertEquals(YEAR_2036, timeOfAWriteAt(NOW));
+    }
+
+    private long beginAt(int formatLevel) {
+        script.clockMillis = NOW;
+        long epoch = script.leadUpgraded();
+        script.run(new LeaderCommand.RaiseFormatLevel(epoch, formatLevel));
+        tickFor(epoch, NOW, 1);
+        return epoch;
+    }
+
+    private void tickFor(long epoch, long fromMillis, int seconds) {
+        for (int second = 0; second < seconds; second++) {
+            script.clockMillis = fromMillis + second * 1_000L;
+            script.run(new LeaderCommand.Tick(epoch, script.clockMillis));
+        }
     }
 
     private long begin() {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * acknowledged by then, unless the writer's clock was ahead. Two observations reveal such a clock: the follower received the batch before
  * the batch's own time, or a later batch has a much earlier time. If revisions depend on which clock was right, the operator has to choose.
  *
- * <p>The cluster's agreed time is of no use here. It never goes back, so it stays wrong long after a clock has been corrected.
+ * <p>The cluster's agreed time is of no use here. It follows the leader's clock, and can stay wrong after that has been corrected.
  */
 final class TimeSearch {
 
