@@ -15,13 +15,12 @@ import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -71,19 +70,23 @@ public final class LedgerSnapshot {
         long size() throws IOException;
     }
 
-    /**
-     * The entries, each of them verified.
-     *
-     * @throws Malformed when any byte is not as it was written, saying what is wrong
-     */
-    public static List<LedgerEntry> decode(Bytes archive) {
-        List<LedgerEntry> entries = new ArrayList<>();
-        try {
-            verify(of(archive), entries::add);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
+    /** A pipe can be read only once, so its content is kept in memory. */
+    public static Source of(Path file) throws IOException {
+        if (!Files.isRegularFile(file)) {
+            return of(Bytes.wrap(Files.readAllBytes(file)));
         }
-        return entries;
+        long size = Files.size(file);
+        return new Source() {
+            @Override
+            public InputStream open() throws IOException {
+                return Files.newInputStream(file);
+            }
+
+            @Override
+            public long size() {
+                return size;
+            }
+        };
     }
 
     public static Source of(Bytes archive) {
@@ -105,7 +108,7 @@ public final class LedgerSnapshot {
      *
      * @param visitor gets each entry; the entries can be trusted only once this method has returned
      * @return the number of entries
-     * @throws Malformed as {@link #decode}
+     * @throws Malformed when any byte is not as it was written, saying what is wrong
      */
     public static long verify(Source archive, Consumer<LedgerEntry> visitor) throws IOException {
         verifyHash(archive);

@@ -23,6 +23,8 @@ import dev.parley.store.merkle.Proofs;
 import dev.parley.store.merkle.Verifier;
 import dev.parley.store.view.Ledgers;
 import dev.parley.store.view.Ledgers.Kept;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -198,17 +200,17 @@ final class LedgerHandlerTest {
         }
         List<LedgerEntry> entries = entries("a").stream().map(Kept::entry).toList();
         Bytes sound = archive(root("a", 5), entries);
-        assertEquals(entries, LedgerSnapshot.decode(sound));
+        assertEquals(entries, decode(sound));
         SplittableRandom random = new SplittableRandom(3);
         for (int at = 0; at < sound.size(); at++) {
             byte[] damaged = sound.toArray();
             damaged[at] ^= (byte) (1 << random.nextInt(8));
-            assertThrows(Malformed.class, () -> LedgerSnapshot.decode(Bytes.wrap(damaged)), "byte " + at);
+            assertThrows(Malformed.class, () -> decode(Bytes.wrap(damaged)), "byte " + at);
             Bytes cut = Bytes.copyOf(sound.unsafeArray(), 0, at);
-            assertThrows(Malformed.class, () -> LedgerSnapshot.decode(cut), "cut at " + at);
+            assertThrows(Malformed.class, () -> decode(cut), "cut at " + at);
         }
         byte[] longer = Arrays.copyOf(sound.unsafeArray(), sound.size() + 1);
-        assertThrows(Malformed.class, () -> LedgerSnapshot.decode(Bytes.wrap(longer)));
+        assertThrows(Malformed.class, () -> decode(Bytes.wrap(longer)));
     }
 
     @Test
@@ -219,7 +221,7 @@ final class LedgerHandlerTest {
         LedgerEntry first = entries("a").getFirst().entry();
         LedgerEntry forged = new LedgerEntry(2, 2, 5, "", Key.of("k"), "", Bytes.utf8("another"));
         Bytes archive = archive(root("a", 2), List.of(first, forged));
-        assertThrows(Malformed.class, () -> LedgerSnapshot.decode(archive));
+        assertThrows(Malformed.class, () -> decode(archive));
     }
 
     @Test
@@ -268,5 +270,15 @@ final class LedgerHandlerTest {
                     }
                     return method.invoke(script.map, arguments);
                 });
+    }
+
+    private static List<LedgerEntry> decode(Bytes archive) {
+        List<LedgerEntry> entries = new ArrayList<>();
+        try {
+            LedgerSnapshot.verify(LedgerSnapshot.of(archive), entries::add);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        return entries;
     }
 }

@@ -2,13 +2,12 @@ package dev.parley.http.audit;
 
 import dev.parley.http.audit.AuditLine.Frame;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** Finds out whether the files of a node's audit log are as the node wrote them, by what the ledger knows of them. */
 public final class AuditCheck {
@@ -16,6 +15,11 @@ public final class AuditCheck {
 
     /** What the ledger has of a file. @param at when the cluster was told */
     public record Told(AuditRoot root, String at) {}
+
+    /** What the ledger has of one node, oldest first. */
+    public interface Ledger {
+        void forEach(Consumer<Told> visitor) throws IOException;
+    }
 
     /**
      * What was found.
@@ -47,18 +51,18 @@ public final class AuditCheck {
      * Checks the log of one node.
      *
      * @param paths all files there are, at least one, oldest first
-     * @param told what the ledger has of this node, oldest first
      */
-    public static Result run(List<Path> paths, List<Told> told) throws IOException {
-        Map<String, TreeMap<Long, Told>> byFile = new HashMap<>();
-        for (Told one : told) {
-            byFile.computeIfAbsent(one.root().file(), file -> new TreeMap<>())
-                    .put(one.root().lines(), one);
+    public static Result run(List<Path> paths, Ledger ledger) throws IOException {
+        var comparison = new RootComparison(paths);
+        try {
+            ledger.forEach(comparison::add);
+            return judge(comparison.finish(), comparison.oldestAndNewest());
+        } catch (UncheckedIOException unreadable) {
+            throw unreadable.getCause();
         }
-        List<CheckedFile> files = new ArrayList<>();
-        for (Path path : paths) {
-            files.add(CheckedFile.read(path, byFile));
-        }
+    }
+
+    private static Result judge(List<CheckedFile> files, List<Told> told) {
         List<String> findings = new ArrayList<>();
         missingBefore(files, told).ifPresent(findings::add);
         String until = "";

@@ -1,11 +1,14 @@
 package dev.parley.http.audit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.http.audit.AuditCheck.Result;
 import dev.parley.http.audit.AuditCheck.Told;
+import dev.parley.store.merkle.Hash;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +73,34 @@ final class AuditCheckTest {
     }
 
     private Result check() throws IOException {
-        return AuditCheck.run(AuditCheck.files(directory), told);
+        return AuditCheck.run(AuditCheck.files(directory), told::forEach);
+    }
+
+    @Test
+    void theRootsOfEarlierFilesAreNotKeptInMemory() throws IOException {
+        Hash hash = told.getFirst().root().root();
+        AuditCheck.run(AuditCheck.files(directory), visitor -> {
+            visitor.accept(new Told(new AuditRoot("deleted", 1, hash), TOLD_FIRST));
+            WeakReference<Told> second = visit(visitor, new Told(new AuditRoot("deleted", 2, hash), TOLD_FIRST));
+            told.forEach(visitor);
+            System.gc();
+            assertNull(second.get());
+        });
+    }
+
+    private static WeakReference<Told> visit(Consumer<Told> visitor, Told root) {
+        visitor.accept(root);
+        return new WeakReference<>(root);
+    }
+
+    @Test
+    void laterRootsOfAFileDoNotClearItsFinding() throws IOException {
+        AuditRoot first = told.getFirst().root();
+        Hash other = told.getLast().root().root();
+        told.set(0, new Told(new AuditRoot(first.file(), first.lines(), other), TOLD_FIRST));
+        told.add(1, new Told(new AuditRoot("another", 1, other), TOLD_FIRST));
+
+        assertEquals(List.of("audit.log: lines 1 to 5 have been modified since " + TOLD_FIRST), check().findings());
     }
 
     /** Changes the lines, of which the first is the head of the file. */

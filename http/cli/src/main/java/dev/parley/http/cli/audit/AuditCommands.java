@@ -20,8 +20,6 @@ import dev.parley.http.cli.shared.terminal.StreamKind;
 import dev.parley.http.cli.shared.terminal.VerdictCommand;
 import dev.parley.http.message.Times;
 import dev.parley.store.backup.LedgerSnapshot;
-import dev.parley.store.data.Bytes;
-import dev.parley.store.data.LedgerEntry;
 import dev.parley.store.data.Malformed;
 import dev.parley.store.view.Ledgers;
 import java.io.BufferedReader;
@@ -33,6 +31,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -167,39 +166,39 @@ public final class AuditCommands {
                 String node = AuditCheck.node(files.getLast())
                         .orElseThrow(() -> new CommandFailure(
                                 ExitCode.FAILED, files.getLast() + " contains no valid audit record"));
-                tell(node, AuditCheck.run(files, ledger.isPresent() ? saved(ledger.get(), node) : asked(node)));
+                AuditCheck.Ledger roots = ledger.isPresent()
+                        ? visitor -> saved(ledger.get(), node, visitor)
+                        : visitor -> asked(node, visitor);
+                tell(node, AuditCheck.run(files, roots));
             } catch (IOException unreadable) {
                 throw FileFailure.of(unreadable);
             }
         }
 
-        private List<Told> asked(String node) {
-            List<Told> told = new ArrayList<>();
+        private void asked(String node, Consumer<Told> visitor) {
             String path = "/v1/ledgers/" + Ledgers.AUDIT_ROOTS + "/entries?limit=1000&key=" + Endpoint.encode(node);
             JsonNode page = get(path).json();
             while (true) {
                 for (JsonNode item : page.path("items")) {
                     AuditRoot.in(item.path("value").asText())
-                            .ifPresent(root ->
-                                    told.add(new Told(root, item.path("at").asText())));
+                            .ifPresent(root -> visitor.accept(
+                                    new Told(root, item.path("at").asText())));
                 }
                 if (!page.path("more").asBoolean()) {
-                    return told;
+                    return;
                 }
                 page = get(path + "&after=" + page.path("next").asLong()).json();
             }
         }
 
-        private static List<Told> saved(Path file, String node) throws IOException {
+        private static void saved(Path file, String node, Consumer<Told> visitor) throws IOException {
             try {
-                List<Told> told = new ArrayList<>();
-                for (LedgerEntry entry : LedgerSnapshot.decode(Bytes.wrap(Files.readAllBytes(file)))) {
+                LedgerSnapshot.verify(LedgerSnapshot.of(file), entry -> {
                     if (entry.key().toString().equals(node)) {
                         AuditRoot.in(entry.value().utf8())
-                                .ifPresent(root -> told.add(new Told(root, Times.format(entry.atMillis()))));
+                                .ifPresent(root -> visitor.accept(new Told(root, Times.format(entry.atMillis()))));
                     }
-                }
-                return told;
+                });
             } catch (Malformed damaged) {
                 throw new CommandFailure(
                         ExitCode.FAILED, file + " is not a valid ledger snapshot: " + damaged.getMessage());
