@@ -1,5 +1,6 @@
 package dev.parley.consistency.aging;
 
+import static dev.parley.consistency.aging.AgingSite.column;
 import static dev.parley.consistency.aging.BrokenByAge.require;
 import static dev.parley.consistency.aging.BrokenByAge.requireEqual;
 
@@ -47,10 +48,11 @@ final class AgingJob implements AgingSubject, AutoCloseable {
             require(
                     job.get("last_run").get("succeeded").isTrue(),
                     "the job's last run is " + job.get("last_run").text());
-            requireEqual(
-                    "the number of runs that are kept",
-                    HISTORY,
-                    job.get("runs").items().size());
+            long kept = column(job.get("runs"), "at").stream()
+                    .map(Instant::parse)
+                    .filter(at -> !at.isAfter(ticks.getLast()))
+                    .count();
+            requireEqual("the number of past runs that are kept", (long) HISTORY, kept);
         });
         List<Instant> all = List.copyOf(ticks);
         requireEqual("the number of runs", Set.copyOf(all).size(), all.size());

@@ -26,9 +26,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
@@ -41,6 +43,11 @@ public final class AgingRun {
 
     /** More than 2^32 ms, and less than the 90 days for which the chat keeps a message. */
     static final Duration STEP = Duration.ofDays(73);
+
+    /** In one step, all clocks overshoot and are then corrected. The error is too small to expire anything. */
+    private static final int STEP_WITH_WRONG_DATE = 3;
+
+    private static final Duration DATE_ERROR = Duration.ofDays(5);
 
     /** Certificates last a year, which is five steps. */
     private static final int STEPS_PER_CERTIFICATE = 4;
@@ -61,6 +68,7 @@ public final class AgingRun {
     private final List<AgingSubject> subjects = new CopyOnWriteArrayList<>();
     private final List<Finding> findings = new CopyOnWriteArrayList<>();
     private final List<Long> readyAfterMillis = new ArrayList<>();
+    private final Set<Machine> replaced = new HashSet<>();
     private int step;
 
     private AgingRun(BackdatedCluster cluster, Consumer<String> progress) {
@@ -127,11 +135,19 @@ public final class AgingRun {
 
     private void age(Machine node, Path directory) {
         step++;
-        advanceCalendar();
+        if (step == STEP_WITH_WRONG_DATE) {
+            moveCalendar(STEP.plus(DATE_ERROR));
+            moveCalendar(DATE_ERROR.negated());
+        } else {
+            moveCalendar(STEP);
+        }
         if (step % STEPS_PER_CERTIFICATE == 0) {
             cluster.renewCertificates();
         }
         boolean replacesDisk = step % 2 == 0;
+        if (replacesDisk && replaced.add(node)) {
+            attempt("audit", () -> verifyAuditLog(node));
+        }
         String fault = replacesDisk ? "wipe" : "stop";
         recorder.note(fault, Json.of(node.name()), Map.of("phase", Json.of("begin")));
         node.stop();
@@ -159,8 +175,8 @@ public final class AgingRun {
         progress.accept(evidence + "; " + subjects.size() + " subjects work");
     }
 
-    private void advanceCalendar() {
-        cluster.advance(STEP);
+    private void moveCalendar(Duration time) {
+        cluster.advance(time);
         try (AgingSite site = site(cluster)) {
             site.awaitEverywhere(() -> {
                 Reply reply = site.nextNode().send("GET", "/livez");
@@ -171,6 +187,18 @@ public final class AgingRun {
                         date.filter(site::isToday).isPresent(),
                         "a node has not followed the calendar: " + reply.describe());
             });
+            attempt(
+                    "dates",
+                    () -> AgingSite.await(() -> {
+                        site.call("PUT", "/v1/kv/date", "1");
+                        site.requireToday(
+                                "a new write",
+                                site.get("/v1/history/date?limit=1")
+                                        .get("items")
+                                        .items()
+                                        .getFirst()
+                                        .get("at"));
+                    }));
         }
     }
 
@@ -198,17 +226,19 @@ public final class AgingRun {
                         report.startsWith("ok") && report.lines().noneMatch(line -> line.matches("(warning|error).*")),
                         report);
             });
-            attempt("audit", () -> {
-                String report = cluster.ask(
-                        node,
-                        "audit",
-                        "verify",
-                        cluster.dataDirectory(node).resolve("audit").toString());
-                BrokenByAge.require(report.startsWith("sound"), report);
-            });
             inspectLog(node);
         }
         attempt("backup", () -> backUpAndRestore(bed));
+    }
+
+    /** Once a node has lost a disk, the command rightly reports that files are missing. */
+    private void verifyAuditLog(Machine node) {
+        String report = cluster.ask(
+                node,
+                "audit",
+                "verify",
+                cluster.dataDirectory(node).resolve("audit").toString());
+        BrokenByAge.require(report.startsWith("sound"), report);
     }
 
     private void inspectLog(Machine node) {

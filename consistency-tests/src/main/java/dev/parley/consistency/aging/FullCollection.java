@@ -20,6 +20,7 @@ final class FullCollection implements AgingSubject {
     private final int capacity;
     private final Addition addition;
     private final AtomicInteger added = new AtomicInteger();
+    private boolean hidesDropped = true;
     private Predicate<AgingSite> hasOldest = site -> true;
     private Predicate<AgingSite> hasNewest = site -> false;
 
@@ -28,6 +29,12 @@ final class FullCollection implements AgingSubject {
         this.name = name;
         this.capacity = capacity;
         this.addition = addition;
+    }
+
+    /** Allows a node to show a dropped entry for as long as its tables happen to hold it. */
+    FullCollection readableUntilMerged() {
+        hidesDropped = false;
+        return this;
     }
 
     @Override
@@ -65,7 +72,9 @@ final class FullCollection implements AgingSubject {
     private void addAndCheck(AgingSite site) {
         hasNewest = add(site);
         site.awaitEverywhere(() -> BrokenByAge.require(hasNewest.test(site), "a new entry is missing"));
-        site.awaitEverywhere(() -> BrokenByAge.require(!hasOldest.test(site), "the oldest entry is still there"));
+        if (hidesDropped) {
+            site.awaitEverywhere(() -> BrokenByAge.require(!hasOldest.test(site), "the oldest entry is still there"));
+        }
     }
 
     private Predicate<AgingSite> add(AgingSite site) {

@@ -1,18 +1,17 @@
 package dev.parley.consistency.aging;
 
-import static dev.parley.consistency.aging.AgingSite.column;
-
 import dev.parley.consistency.client.NodeClient;
 import dev.parley.consistency.client.Reply;
 import dev.parley.consistency.json.Json;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** The collections that the soak fills, with the limits that the manual states. */
+/** The collections that the soak fills, with the limits that the manual states. A chat room drops messages in {@link AgingChat}. */
 final class FullCollections {
-    private static final String ROOM = "/v1/chat/rooms/full/messages";
     private static final String CHANNEL = "/v1/channels/full/messages";
-    private static final String TEXT = "x".repeat(8_192);
+    private static final Pattern NEXT = Pattern.compile("\"next\":\"([^\"]*)\"");
 
     private FullCollections() {}
 
@@ -21,11 +20,10 @@ final class FullCollections {
         return List.of(
                 new FullCollection("roll-outs", 200, FullCollections::rollout),
                 new FullCollection("reviews", 200, FullCollections::review),
-                new FullCollection("proposals", 1_000, FullCollections::proposal),
+                new FullCollection("proposals", 1_000, FullCollections::proposal).readableUntilMerged(),
                 new FullCollection("events", 2_000 / 2, FullCollections::twoEvents),
                 new FullCollection("reports", 10_000, FullCollections::report),
-                new FullCollection("full-channel", 10_000, FullCollections::channelMessage),
-                new FullCollection("full-room", (64 << 20) / TEXT.length(), FullCollections::chatMessage));
+                new FullCollection("full-channel", 10_000, FullCollections::channelMessage));
     }
 
     private static Predicate<AgingSite> rollout(AgingSite site, int number) {
@@ -78,27 +76,21 @@ final class FullCollections {
         return later -> isListed(later.nextNode(), CHANNEL, "messages", "\"id\":" + id.text());
     }
 
-    private static Predicate<AgingSite> chatMessage(AgingSite site, int number) {
-        Json posted = site.call("POST", ROOM, "{'text':'%s'}", TEXT);
-        String page = ROOM + "?limit=5&before=" + (posted.get("stamp").asLong(0) + 1) + "-n";
-        return later -> column(later.get(page).get("messages"), "id")
-                .contains(posted.get("id").asText());
-    }
-
-    /** Searches all pages of one node's list for a text. */
+    /** Searches all pages of one node's list for a text. Parsing them would take most of a step's time. */
     private static boolean isListed(NodeClient node, String path, String field, String text) {
         String after = "";
         while (true) {
             Reply reply = node.send("GET", path + "?limit=1000" + after);
             BrokenByAge.require(reply.success(), "GET " + path + " got " + reply.describe());
-            if (reply.text().contains(text)) {
+            String page = reply.text();
+            if (page.contains(text)) {
                 return true;
             }
-            Json page = reply.json();
-            if (page.get(field).items().isEmpty()) {
+            Matcher next = NEXT.matcher(page);
+            if (page.contains("\"" + field + "\":[]") || !next.find()) {
                 return false;
             }
-            after = "&after=" + NodeClient.encode(page.get("next").asText());
+            after = "&after=" + NodeClient.encode(next.group(1));
         }
     }
 }

@@ -22,8 +22,8 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "soak",
-        description = "Runs soak tests, which repeat severe failures while clients write. Network partitions and"
-                + " TLS use containers; all other soak tests use local processes.",
+        description = "Runs soak tests, which repeat severe failures while clients write. Those that require Docker"
+                + " say so in --list; all others use local processes.",
         mixinStandardHelpOptions = true,
         footer = {
             "",
