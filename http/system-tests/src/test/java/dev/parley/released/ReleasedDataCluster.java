@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -16,11 +17,12 @@ import java.util.stream.IntStream;
 /** Three nodes, each of which runs a released build or today's. */
 final class ReleasedDataCluster implements AutoCloseable {
     static final int NODES = 3;
-    private static final String CHAT = "/v1/chat/rooms/upgrade/messages";
+    static final String CHAT = "/v1/chat/rooms/upgrade/messages";
     private static final String CHANNEL = "/v1/channels/upgrade/messages";
 
     private final Path directory;
     private final ReleasedDataFixture release;
+    private final Map<String, String> environment;
     private final int port = TestPorts.free(NODES);
     private final ReleasedDataNode[] running = new ReleasedDataNode[NODES + 1];
     private final List<ReleasedDataClient> clients = IntStream.range(port, port + NODES)
@@ -30,6 +32,13 @@ final class ReleasedDataCluster implements AutoCloseable {
     private final List<String> said = new ArrayList<>();
 
     ReleasedDataCluster(Path directory, ReleasedDataFixture release) throws IOException {
+        this(directory, release, Map.of());
+    }
+
+    /** @param environment further variables of all nodes */
+    ReleasedDataCluster(Path directory, ReleasedDataFixture release, Map<String, String> environment)
+            throws IOException {
+        this.environment = environment;
         this.directory = directory;
         this.release = release;
         Files.writeString(directory.resolve("secret"), "the-secret-of-this-test-alone\n");
@@ -84,6 +93,8 @@ final class ReleasedDataCluster implements AutoCloseable {
         arguments.addAll(List.of(settings));
         running[node] = ReleasedDataNode.start(
                 classPath,
+                ReleasedDataNode.MAIN,
+                environment,
                 port + node - 1,
                 directory.resolve("n" + node + ".out"),
                 release.withSettings(arguments.toArray(String[]::new)));

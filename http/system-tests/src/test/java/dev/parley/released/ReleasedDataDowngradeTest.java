@@ -46,6 +46,8 @@ final class ReleasedDataDowngradeTest {
                     first.get("/v1/status").path("format_level_max").asText());
 
             cluster.say("held");
+            String position =
+                    first.get(ReleasedDataCluster.CHAT).path("position").asText();
             var upgraded = ReleasedDataWrites.through(cluster.client(2), SERVICE);
             try (var changes = new ReleasedDataChanges(cluster.clients())) {
                 changes.awaitProgressBeside(() -> cluster.allHoldTheSame("under parallel changes"));
@@ -58,8 +60,27 @@ final class ReleasedDataDowngradeTest {
 
             mixed.assertKept();
             upgraded.assertKept();
+            cluster.say("reverted");
             cluster.assertWholeChat();
+            assertEquals(
+                    cluster.clients().stream()
+                            .map(node -> "reverted through " + node.port())
+                            .toList(),
+                    first.get(ReleasedDataCluster.CHAT + "?after=" + position).findValuesAsText("text"),
+                    "the release resumes from a position of today's build");
+            assertChatWasReadable(cluster);
             cluster.restore(released, backup, "restored");
+        }
+    }
+
+    /** A node that could not read its chat would copy it from the others, which would hide the incompatibility. */
+    private static void assertChatWasReadable(ReleasedDataCluster cluster) {
+        for (int node = 1; node <= NODES; node++) {
+            assertEquals(
+                    List.of(),
+                    cluster.node(node).completeLines().stream()
+                            .filter(line -> line.matches(".*level=(WARN|ERROR) .*logger=ChatHistory .*"))
+                            .toList());
         }
     }
 

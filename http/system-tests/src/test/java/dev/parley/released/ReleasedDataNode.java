@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -19,7 +20,7 @@ final class ReleasedDataNode implements AutoCloseable {
     /** Far more than anything takes, because the machines that run tests may be busy. */
     static final Duration PATIENCE = Duration.ofSeconds(180);
 
-    private static final String MAIN = "dev.parley.http.cli.Main";
+    static final String MAIN = "dev.parley.http.cli.Main";
     private static final int LINES_SHOWN = 40;
     private static final int LINE_LENGTH_SHOWN = 300;
 
@@ -48,6 +49,16 @@ final class ReleasedDataNode implements AutoCloseable {
     }
 
     static ReleasedDataNode start(String classPath, String main, int port, Path output, String... arguments) {
+        return start(classPath, main, Map.of(), port, output, arguments);
+    }
+
+    static ReleasedDataNode start(
+            String classPath,
+            String main,
+            Map<String, String> environment,
+            int port,
+            Path output,
+            String... arguments) {
         List<String> command = TestProgram.java(classPath, main);
         command.addAll(List.of(arguments));
         var builder = new ProcessBuilder(command)
@@ -55,6 +66,7 @@ final class ReleasedDataNode implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
         builder.environment().keySet().removeIf(name -> name.startsWith("PARLEY_"));
+        builder.environment().putAll(environment);
         if (classPath.equals(today())) {
             builder.environment().putAll(BusyMachine.ENVIRONMENT);
         }

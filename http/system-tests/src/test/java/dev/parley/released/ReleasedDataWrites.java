@@ -31,6 +31,7 @@ final class ReleasedDataWrites {
             PUT /v1/access {"mode":"enforce"}
             PUT /v1/config-protections?prefix=NAME/live/ {"approvals":1}
             POST /v1/config-reviews {"changes":[{"path":"NAME/live/pool","value":1}]}
+            POST /v1/chat/rooms/NAME/messages {"user":"bob","text":"spoken for bob"}
             PUT /v1/access {"mode":"observe"}
             PUT /v1/hooks/NAME {"event":"config_changed","prefix":"NAME/quiet/","url":"http://127.0.0.1:9/"}
             PUT /v1/access/roles/NAME {"permissions":["read config NAME/*"]}
@@ -54,6 +55,7 @@ final class ReleasedDataWrites {
             /v1/config-history?prefix=NAME/ NAME/prod/timeout
             /v1/config-protections NAME/live/
             /v1/config-reviews?state=open NAME/live/pool
+            /v1/chat/rooms/NAME/messages spoken for bob
             /v1/hooks/NAME NAME/quiet/
             /v1/access/roles read config NAME/*
             /v1/access/users NAME
