@@ -5,6 +5,7 @@ import static dev.parley.consistency.aging.BrokenByAge.requireEqual;
 
 import dev.parley.consistency.json.Json;
 import java.util.List;
+import java.util.Map;
 
 /** Keys and ledgers last, and the old versions of a key do not. */
 final class AgingKeys implements AgingSubject {
@@ -30,7 +31,9 @@ final class AgingKeys implements AgingSubject {
         site.requireToday(
                 "the newest version",
                 site.get("/v1/history/counter").get("items").items().getFirst().get("at"));
-        Json watched = site.get("/v1/watch?key=counter&wait=30s&from=" + revision);
+        Json watched = site.send(
+                        "GET", "/v1/watch?key=counter&from=" + revision, Map.of("Accept", "application/json"), "")
+                .json();
         requireEqual("the watch", List.of(Long.toString(version)), column(watched.get("events"), "value"));
         site.awaitEverywhere(() -> requireEqual(
                 "a read of the first version", 410, site.status("/v1/kv/counter?revision=" + firstRevision)));
