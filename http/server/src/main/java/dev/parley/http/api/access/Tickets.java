@@ -6,10 +6,11 @@ import dev.parley.store.data.MemoryBudget;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
@@ -30,8 +31,12 @@ final class Tickets {
     private static final int RANDOM_BYTES = 12;
     private static final String SIGNED_AS = "ticket.";
 
-    /** When each used ticket expires, by its first 64 random bits, so that a long credential takes no more memory than a short one. */
-    private final Map<Long, Long> used = new LinkedHashMap<>();
+    /** @param id the first 64 random bits, so that a long credential takes no more memory than a short one */
+    private record Used(long expires, long id) {}
+
+    /** Ordered by expiry, so that a ticket from a clock that was ahead does not keep later ones from being forgotten. */
+    private final NavigableSet<Used> used =
+            new TreeSet<>(Comparator.comparingLong(Used::expires).thenComparingLong(Used::id));
 
     private final RandomGenerator random;
     private final LongSupplier epochMillis;
@@ -71,10 +76,9 @@ final class Tickets {
 
     private synchronized boolean isFirst(long id, long expires) {
         long now = epochMillis.getAsLong();
-        var oldest = used.values().iterator();
-        while (oldest.hasNext() && oldest.next() <= now) {
-            oldest.remove();
+        while (!used.isEmpty() && used.first().expires() <= now) {
+            used.pollFirst();
         }
-        return used.size() < USED_MAX && used.putIfAbsent(id, expires) == null;
+        return used.size() < USED_MAX && used.add(new Used(expires, id));
     }
 }

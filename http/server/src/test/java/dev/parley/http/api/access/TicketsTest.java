@@ -3,6 +3,7 @@ package dev.parley.http.api.access;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
@@ -30,6 +31,20 @@ final class TicketsTest {
         millis.incrementAndGet();
         assertEquals(Optional.empty(), tickets.redeem(late));
         assertEquals(Optional.empty(), tickets.redeem("no ticket"));
+    }
+
+    @Test
+    void aTicketFromAClockThatWasAheadDoesNotFillTheList() {
+        long now = millis.getAndAdd(Duration.ofDays(365).toMillis());
+        String early = tickets.make("token 1");
+        assertTrue(tickets.redeem(early).isPresent());
+        millis.set(now);
+
+        for (int second = 0; second < Tickets.USED_MAX; second++) {
+            millis.addAndGet(1_000);
+            assertTrue(tickets.redeem(tickets.make("token 1")).isPresent());
+        }
+        assertEquals(Optional.empty(), tickets.redeem(early));
     }
 
     @Test
