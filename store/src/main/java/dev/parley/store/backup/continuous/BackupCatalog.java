@@ -185,8 +185,16 @@ public record BackupCatalog(
     /** Drops the pieces that are needed only for moments before the given time. */
     BackupCatalog retainSince(long millis) {
         int oldest = 0;
-        while (oldest + 1 < fulls.size() && fulls.get(oldest + 1).takenAtMillis() <= millis) {
-            oldest++;
+        long completeUntil =
+                newestChain().map(RestoreChain::completeUntilMillis).orElse(0L);
+        for (int next = 1; next < fulls.size(); next++) {
+            long takenAt = fulls.get(next).takenAtMillis();
+            // A date beyond the end of the log may come from a clock that was ahead, so the later backups decide.
+            if (takenAt <= millis) {
+                oldest = next;
+            } else if (takenAt <= completeUntil) {
+                break;
+            }
         }
         if (oldest == 0) {
             return this;

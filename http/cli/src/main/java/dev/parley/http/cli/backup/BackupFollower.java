@@ -53,6 +53,7 @@ public final class BackupFollower {
     private final BackupWriter writer;
     private final Schedule schedule;
     private final LongSupplier epochMillis;
+    private final FullBackupAge fullAge = new FullBackupAge();
     private volatile String logProblem = "";
     private volatile String fullProblem = "";
     private volatile String chatProblem = "";
@@ -194,7 +195,7 @@ public final class BackupFollower {
         }
         List<String> lost = writer.lostPieces();
         lost.forEach(terminal.err()::println);
-        long age = epochMillis.getAsLong() - catalog.fulls().getLast().takenAtMillis();
+        long age = fullAge.millis(catalog.fulls().getLast().takenAtMillis(), epochMillis.getAsLong());
         return !lost.isEmpty()
                 || age >= schedule.fullEvery().toMillis()
                 || (!chatProblem.isEmpty() && age >= chatRetry.toMillis());
