@@ -1,5 +1,6 @@
 package dev.parley.disaster;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +10,7 @@ import dev.parley.fixture.ParleyProcess;
 import dev.parley.fixture.TestCluster;
 import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.store.chat.OwnedHistory;
 import dev.parley.store.command.EntryCodec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -83,6 +85,41 @@ final class ChatBackupTest {
         assertEquals(List.of(), read("private", "").findValuesAsText("text"));
         post("lobby", "new");
         assertEquals(List.of("new"), read("lobby", "?after=" + position).findValuesAsText("text"));
+    }
+
+    @Test
+    void damagedChatIsLeftOutAndEveryCommandSaysSo() throws IOException {
+        cluster = TestCluster.withRoomFor(1, directory);
+        try (var chat = new OwnedHistory(cluster.data(1).resolve("gossip/chat"))) {
+            chat.post("lobby", "short", "x".repeat(5_000));
+            chat.checkpoint(true).close();
+        }
+        Path values = cluster.data(1).resolve("gossip/chat/tables/1.values");
+        byte[] content = Files.readAllBytes(values);
+        content[1_000] ^= 1;
+        Files.write(values, content);
+        start(Map.of());
+        ParleyProcess.await(
+                "backup without chat",
+                () -> client.get(cluster.port(1), "/v1/backup").body().contains("\ndamagedend sha256"));
+
+        String warning = "the backup has no chat messages";
+        Path file = directory.resolve("full");
+        for (String line : List.of(
+                "backup --out " + file,
+                "verify " + file,
+                "restore " + file + " --data " + directory.resolve("restored"))) {
+            assertTrue(json(line).path("warnings").toString().contains(warning), line);
+        }
+        Path status = directory.resolve("continuous/status.json");
+        try (CommandRun follower = run("backup --follow " + status.getParent())) {
+            ParleyProcess.await(
+                    "warning",
+                    () -> Files.exists(status)
+                            && assertDoesNotThrow(() -> Files.readString(status))
+                                    .contains(warning),
+                    follower::errors);
+        }
     }
 
     private void start(Map<String, String> settings) {

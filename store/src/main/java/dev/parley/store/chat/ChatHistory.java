@@ -326,13 +326,13 @@ public final class ChatHistory implements AutoCloseable {
      */
     public void maintain(Map<String, RoomState> changed, long nowNanos) {
         unwritten.putAll(changed);
-        if (hasNewErasure) {
-            hasNewErasure = false;
-            purge.roomDeleted(nowNanos);
-        }
         // A merge of damaged tables would fail, and stop this node's chat.
         if (!isDamaged) {
             purge.maintain(nowNanos);
+        }
+        if (hasNewErasure) {
+            hasNewErasure = false;
+            purge.roomDeleted(nowNanos);
         }
         maintainTables(nowNanos);
     }

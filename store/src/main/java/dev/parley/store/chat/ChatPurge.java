@@ -38,9 +38,10 @@ final class ChatPurge {
     private final TableStore tables;
     private final ChatJournal journal;
     private final Removals removals;
+    private final boolean wasSalvaged;
     private final PurgeSchedule schedule = new PurgeSchedule();
     private Optional<Rewrite> rewrite = Optional.empty();
-    private boolean keepsSetAside;
+    private boolean isFirst = true;
 
     /** @param wasSalvaged whether this start has set tables aside; they outlast the first purge, so that an operator can save them */
     ChatPurge(Path directory, TableStore tables, ChatJournal journal, Removals removals, boolean wasSalvaged) {
@@ -49,7 +50,7 @@ final class ChatPurge {
         this.tables = tables;
         this.journal = journal;
         this.removals = removals;
-        this.keepsSetAside = wasSalvaged;
+        this.wasSalvaged = wasSalvaged;
     }
 
     void roomDeleted(long nowNanos) {
@@ -76,18 +77,21 @@ final class ChatPurge {
     private void begin(long nowNanos) {
         try {
             // The journal also has messages that arrived after their deletion or expiry, and never reached the tables.
-            journal.rotate();
+            // The start has just begun a new file.
+            if (!isFirst) {
+                journal.rotate();
+            }
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
         try {
-            if (!keepsSetAside) {
+            if (!(isFirst && wasSalvaged)) {
                 TableStore.deleteSetAside(ChatHistory.tablesIn(directory));
             }
         } catch (StoreFailure failure) {
             postpone(String.valueOf(failure.getMessage()), nowNanos);
         }
-        keepsSetAside = false;
+        isFirst = false;
         if (removals.mark() > 0 && !isPurged()) {
             CompletableFuture<Boolean> result = tables.rewrite(removals.compact());
             rewrite = Optional.of(new Rewrite(state(), result));

@@ -38,7 +38,8 @@ public final class OwnedHistory implements AutoCloseable {
         List<ChatMessage> group = new ArrayList<>();
         for (String text : texts) {
             var id = new ChatId(history.clock() + group.size() + 1, author);
-            group.add(new ChatMessage(room, id, sequences.merge(room, 1L, Long::sum), "ann", text, 1));
+            group.add(new ChatMessage(
+                    room, id, sequences.merge(room, 1L, Long::sum), "ann", text, System.currentTimeMillis()));
         }
         history.write(group.stream().<ChatEntry>map(ChatEntry.Posted::new).toList());
         group.forEach(room(room)::add);
