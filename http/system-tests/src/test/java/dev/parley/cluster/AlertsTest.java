@@ -1,0 +1,209 @@
+package dev.parley.cluster;
+
+import static dev.parley.fixture.ParleyProcess.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.parley.coordination.tls.TestCertificate;
+import dev.parley.fixture.KvClient;
+import dev.parley.fixture.ParleyProcess;
+import dev.parley.fixture.TestCluster;
+import dev.parley.http.TestPorts;
+import dev.parley.http.cli.fixture.CommandRun;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The shipped rules in a real Prometheus that is set up as the manual says, and scrapes real nodes. */
+@Tag("extended")
+@Tag("exhaustive")
+final class AlertsTest {
+    @TempDir
+    Path directory;
+
+    private final KvClient client = new KvClient();
+    private final List<ParleyProcess> programs = new ArrayList<>();
+
+    @AfterEach
+    void stop() {
+        programs.forEach(ParleyProcess::close);
+        client.close();
+    }
+
+    /** Outside a restart no condition may hold at all, so the test need not outlast each rule's delay. */
+    @Test
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    void aHealthyClusterRaisesNoAlert() throws IOException {
+        try (var cluster = TestCluster.withRoomFor(3, directory)) {
+            cluster.startFounders(3);
+            await("three voters", () -> Stream.of(1, 2, 3)
+                    .allMatch(node ->
+                            client.get(cluster.port(node), "/v1/health").body().contains("\"healthy\"")));
+            List<Integer> ports = Stream.of(1, 2, 3).map(cluster::port).toList();
+            int slow = prometheus("60s", rules(), ports);
+            List<Integer> servers = List.of(slow, prometheus("15s", rules(), ports));
+
+            awaitScrapes(slow, 1, () -> {});
+            awaitScrapes(slow, 2, () -> {});
+            awaitScrapes(slow, 3, () -> ports.forEach(port -> put(port, "/v1/kv/busy", "x".repeat(20_000))));
+            // Before its first scrape, Prometheus has no target.
+            servers.forEach(server -> assertEquals(Set.of(), alerts(server, "ALERTS{job!=''}[1h]")));
+
+            for (int node = 1; node <= 3; node++) {
+                cluster.start(node, cluster.founding(node, 3));
+                cluster.running().forEach(cluster::awaitReady);
+            }
+            awaitScrapes(slow, 4, () -> {});
+            for (int server : servers) {
+                await(
+                        "the end of all pending alerts",
+                        () -> alerts(server, "ALERTS").isEmpty(),
+                        () -> query(server, "ALERTS"));
+                assertEquals(Set.of(), alerts(server, "ALERTS{alertstate='firing'}[1h]"));
+            }
+        }
+    }
+
+    @Test
+    void lostNodesRaiseAlerts() throws IOException {
+        try (var cluster = TestCluster.withRoomFor(4, directory).set("log.bytes-max", "16MiB")) {
+            cluster.startFounders(3);
+            int server = prometheus("3s", immediateRules(), List.of(cluster.port(1), cluster.port(3)));
+            cluster.start(4, cluster.joining(4, 1));
+            await(
+                    "a fourth member",
+                    () -> client.get(cluster.port(1), "/v1/members").body().contains("\"n4\""));
+            cluster.stop(4);
+            cluster.stop(3);
+            awaitFiring(
+                    server, "ParleyUnreachable", "ParleyVoterDown", "ParleyNoFailureTolerated", "ParleyWritesRefused");
+            for (int i = 0; i < 10; i++) {
+                put(cluster.port(1), "/v1/kv/large", "x".repeat(900_000));
+            }
+            awaitFiring(server, "ParleyLogGrows");
+            cluster.stop(2);
+            awaitFiring(server, "ParleyNotReady", "ParleyLags");
+        }
+    }
+
+    @Test
+    void aNeglectedNodeRaisesAlertsThatDoctorExplains() throws Exception {
+        TestCertificate authority = TestCertificate.root("ca", 100);
+        Files.writeString(directory.resolve("ca.pem"), authority.pem());
+        authority.issue("n1", TestCertificate.Usage.NODE, 5, "127.0.0.1").writeWithKey(directory.resolve("n1.pem"));
+        Files.writeString(Files.createDirectory(directory.resolve("plugins")).resolve("broken.jar"), "no archive");
+        int port = TestPorts.free(1);
+        programs.add(ParleyProcess.start(
+                directory,
+                "node",
+                "--port=" + port,
+                "--address=0.0.0.0",
+                "--http.advertise-url=http://127.0.0.1:" + port,
+                "--tls.cert-file=n1.pem",
+                "--tls.ca-file=ca.pem",
+                "--plugins.directory=plugins"));
+        programs.getFirst().awaitLine(line -> line.startsWith("ready "));
+        int server = prometheus("3s", immediateRules(), List.of(port));
+
+        put(port, "/v1/quotas/small/*", "{\"keys\":1}");
+        put(port, "/v1/kv/small/1", "");
+        assertEquals(409, client.put(port, "small/2", "").status());
+        awaitFiring(server, "ParleyWritesRefused", "ParleyExposed", "ParleyPluginFailed", "ParleyCertificateExpires");
+        String advice = new CommandRun(port, "doctor", new byte[0]).output();
+        for (String finding :
+                List.of("exceed a quota", "from other machines", "broken.jar", "certificate that expires")) {
+            assertTrue(advice.contains(finding), advice);
+        }
+
+        put(port, "/v1/kv/once-per/report", """
+                {"start":60,"next":9000000000,"instance":"web-1","claim":"c","term":1,"state":"failed"}""");
+        client.send(port, "POST", "/v1/singletons", """
+                {"name":"pulse","kind":"heartbeat","arguments":{"key":"pulse"},"wait_for":"registered",
+                 "placement":{"labels":["zone=nowhere"]}}""");
+        for (int i = 0; i < 210; i++) {
+            client.send(port, "POST", "/v1/channels/c" + i + "/messages", "{\"data\":1}");
+        }
+        awaitFiring(server, "ParleyJobFailing", "ParleyProcessUnhealthy", "ParleyLimitNear");
+    }
+
+    private void put(int port, String path, String body) {
+        await("a write of " + path, () -> client.send(port, "PUT", path, body).status() / 100 == 2);
+    }
+
+    private static String rules() throws IOException {
+        return Files.readString(Path.of("../../docker/kubernetes/monitoring/alerts.yaml"))
+                .replaceFirst("(?s).*?\nspec:\n", "");
+    }
+
+    private static String immediateRules() throws IOException {
+        return rules().replaceAll("for: \\d+m", "for: 0m");
+    }
+
+    /** Starts a server, and returns its port. */
+    private int prometheus(String interval, String rules, List<Integer> nodes) throws IOException {
+        Path home = Files.createTempDirectory(directory, "prometheus");
+        Files.writeString(home.resolve("rules.yaml"), rules);
+        Files.writeString(home.resolve("prometheus.yml"), """
+                global: {scrape_interval: %s, evaluation_interval: 2s}
+                rule_files: [rules.yaml]
+                scrape_configs: [{job_name: parley, static_configs: [{targets: %s}]}]
+                """.formatted(
+                interval, nodes.stream().map(node -> "'127.0.0.1:" + node + "'").toList()));
+        int port = TestPorts.free(1);
+        var server = ParleyProcess.startOther(
+                home,
+                "prometheus",
+                "--config.file=prometheus.yml",
+                "--storage.tsdb.path=metrics",
+                "--web.listen-address=127.0.0.1:" + port);
+        programs.add(server);
+        await("Prometheus", () -> client.get(port, "/-/ready").status() == 200, () -> server.err()
+                .toString());
+        return port;
+    }
+
+    private void awaitScrapes(int server, int count, Runnable meanwhile) {
+        await(count + " scrapes of each node", () -> {
+            meanwhile.run();
+            return query(server, "count(count_over_time(up[1h]) >= " + count + ") == 3")
+                    .contains("\"value\"");
+        });
+    }
+
+    private void awaitFiring(int server, String... names) {
+        String firing = "ALERTS{alertstate='firing',job='parley'}";
+        await(
+                List.of(names).toString(),
+                () -> alerts(server, firing).containsAll(List.of(names)),
+                () -> query(server, firing));
+    }
+
+    private Set<String> alerts(int server, String selector) {
+        return Pattern.compile("\"alertname\":\"(\\w+)")
+                .matcher(query(server, selector))
+                .results()
+                .map(found -> found.group(1))
+                .collect(Collectors.toSet());
+    }
+
+    private String query(int server, String expression) {
+        KvClient.Answer answer =
+                client.get(server, "/api/v1/query?query=" + URLEncoder.encode(expression, StandardCharsets.UTF_8));
+        assertEquals(200, answer.status(), answer::toString);
+        return answer.body();
+    }
+}
