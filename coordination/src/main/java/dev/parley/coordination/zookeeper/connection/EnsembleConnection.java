@@ -53,6 +53,7 @@ public final class EnsembleConnection implements AutoCloseable {
     private final Object lock = new Object();
     private final List<SessionListener> listeners = new ArrayList<>();
     private final CuratorFramework curator;
+    private final LoginRetry login;
     private final Thread heartbeats =
             Thread.ofPlatform().daemon().name("zookeeper-heartbeat").unstarted(new Heartbeats());
 
@@ -76,6 +77,7 @@ public final class EnsembleConnection implements AutoCloseable {
         this.config = config;
         this.sendsSecret = ensemble instanceof Ensemble.Embedded;
         this.sessionTimeout = config.sessionTimeout();
+        this.login = new LoginRetry(() -> SaslLogin.diagnose(clientConfig(ensemble, config)), this::replaceRejectedClient);
         this.curator = CuratorFrameworkFactory.builder()
                 .connectString(ensemble.connectString())
                 .sessionTimeoutMs((int) config.sessionTimeout().toMillis())
@@ -117,6 +119,22 @@ public final class EnsembleConnection implements AutoCloseable {
             throw failure;
         } catch (Exception failure) {
             throw new IllegalStateException("cannot get the ZooKeeper client from Curator", failure);
+        }
+    }
+
+    public LoginRetry login() {
+        return login;
+    }
+
+    /** A client that merely could not get its credentials is still alive, and tries again whenever it connects. */
+    private void replaceRejectedClient() {
+        try {
+            if (handle().getState() == ZooKeeper.States.AUTH_FAILED) {
+                curator.getZookeeperClient().reset();
+            }
+        } catch (Exception failure) {
+            LOG.debug("could not replace the client whose login was rejected", failure);
+            login.failed();
         }
     }
 
@@ -346,6 +364,7 @@ public final class EnsembleConnection implements AutoCloseable {
     /** Ends the session: ephemeral znodes vanish at once. May be called twice. */
     @Override
     public void close() {
+        login.close();
         synchronized (lock) {
             becomeDisconnected();
             current = Handle.NONE;
@@ -364,8 +383,13 @@ public final class EnsembleConnection implements AutoCloseable {
             }
             switch (event.getState()) {
                 case SyncConnected -> becomeConnected(handle.zooKeeper());
-                case Disconnected, Expired, Closed, AuthFailed -> becomeDisconnected();
-                default -> {} // read-only mode is not used, and a login that succeeds changes nothing
+                case Disconnected, Expired, Closed -> becomeDisconnected();
+                case AuthFailed -> {
+                    becomeDisconnected();
+                    login.failed();
+                }
+                case SaslAuthenticated -> login.succeeded();
+                default -> {} // read-only mode is not used
             }
         }
     }

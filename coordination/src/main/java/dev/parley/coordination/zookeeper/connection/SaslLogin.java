@@ -1,9 +1,12 @@
 package dev.parley.coordination.zookeeper.connection;
 
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.Optional;
 import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.auth.login.Configuration;
+import javax.security.auth.login.LoginContext;
+import javax.security.auth.login.LoginException;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.common.X509Util;
 import org.apache.zookeeper.server.auth.DigestLoginModule;
@@ -34,6 +37,26 @@ final class SaslLogin {
         }
     }
 
+    /** Repeats the client's own part of a failed login, which with Kerberos asks for a ticket, and says what went wrong. May block. */
+    static String diagnose(ZKClientConfig client) {
+        if (client.isSaslClientEnabled()) {
+            try {
+                var login = new LoginContext(sectionOf(client));
+                login.login();
+                login.logout();
+            } catch (LoginException | SecurityException failure) {
+                return failure.getCause() instanceof IOException network
+                        ? "the Kerberos server (KDC) cannot be reached: " + network
+                        : "this node cannot get its credentials: " + failure.getMessage();
+            }
+        }
+        return "ZooKeeper did not accept this node's credentials";
+    }
+
+    private static String sectionOf(ZKClientConfig client) {
+        return client.getProperty(ZKClientConfig.LOGIN_CONTEXT_NAME_KEY, ZKClientConfig.LOGIN_CONTEXT_NAME_KEY_DEFAULT);
+    }
+
     private static void use(ZKClientConfig client, SaslAccount account) {
         client.setProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, "true");
         client.setProperty(ZKClientConfig.LOGIN_CONTEXT_NAME_KEY, JaasSections.install(account));
@@ -48,8 +71,7 @@ final class SaslLogin {
      * wants it used, unless the operator has also chosen the mode.
      */
     static void allowPassword(ZKClientConfig client, Configuration logins) {
-        AppConfigurationEntry[] modules = logins.getAppConfigurationEntry(client.getProperty(
-                ZKClientConfig.LOGIN_CONTEXT_NAME_KEY, ZKClientConfig.LOGIN_CONTEXT_NAME_KEY_DEFAULT));
+        AppConfigurationEntry[] modules = logins.getAppConfigurationEntry(sectionOf(client));
         boolean usesPassword = modules != null
                 && Arrays.stream(modules)
                         .anyMatch(module -> module.getLoginModuleName().equals(DigestLoginModule.class.getName()));

@@ -34,6 +34,17 @@ public sealed interface EnsembleSurvey {
     /** Blocks. */
     static EnsembleSurvey of(String server, ConnectionConfig config, Duration timeout) {
         try (var connection = EnsembleConnection.open(new Ensemble.External(server), config)) {
+            EnsembleSurvey survey = of(connection, config, timeout);
+            return survey instanceof Usable
+                    ? survey
+                    : connection.login().diagnose()
+                            .<EnsembleSurvey>map(reason -> new Unusable("the SASL login failed, because " + reason + "; check the zookeeper.sasl settings"))
+                            .orElse(survey);
+        }
+    }
+
+    private static EnsembleSurvey of(EnsembleConnection connection, ConnectionConfig config, Duration timeout) {
+        try {
             if (!connection.awaitConnected(timeout.toMillis())) {
                 return new Silent();
             }

@@ -2,6 +2,7 @@ package dev.parley.coordination.zookeeper.log;
 
 import dev.parley.coordination.zookeeper.connection.DerivedPassword;
 import dev.parley.coordination.zookeeper.connection.EnsembleConnection;
+import dev.parley.coordination.zookeeper.recipe.MemberAnnouncement;
 import dev.parley.store.log.LogIndex;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +56,9 @@ public final class LogFormation {
         /** As before, and the ensemble has another log: this node's data belongs to another cluster, or to a log that was given up. */
         OTHER_LOG("log-behind-replica"),
         /** There is no log, this node has nothing, but not every peer says the same. */
-        PEERS_NOT_FRESH("peers-not-fresh");
+        PEERS_NOT_FRESH("peers-not-fresh"),
+        /** This node would replace a log whose members still have sessions. */
+        FORMER_MEMBERS("former-members");
 
         private final String code;
 
@@ -86,7 +89,7 @@ public final class LogFormation {
     /**
      * Gives up the log in use, if there is one, for a new one that goes on behind {@code applied}. Only the most
      * advanced node may do this: what the others applied beyond is lost to them. Deletes what was given up. May be called
-     * again after a crash: the log is found then.
+     * again after a crash: the log is found then. Refuses while a member of the log in use has a session.
      */
     public static Formed refound(EnsembleConnection connection, UUID newLog, LogIndex applied) {
         return attempted(() -> new Attempt(connection).refound(newLog, applied.value()));
@@ -157,6 +160,9 @@ public final class LogFormation {
 
         Formed refound(UUID newLog, long applied) throws KeeperException, InterruptedException {
             ZooKeeper zooKeeper = checkedHandle();
+            if (hasMembers(zooKeeper) && !inUse(zooKeeper, new Stat()).equals(Optional.of(newLog))) {
+                return new Formed.Refused(Reason.FORMER_MEMBERS, "former members still have sessions in ZooKeeper");
+            }
             createParents(zooKeeper);
             Stat stat = new Stat();
             Formed formed = inUse(zooKeeper, stat).equals(Optional.of(newLog))
@@ -165,6 +171,14 @@ public final class LogFormation {
             return formed instanceof Formed.Unavailable || deleteOthers(zooKeeper, newLog)
                     ? formed
                     : new Formed.Unavailable("the previous log has not been deleted yet");
+        }
+
+        private boolean hasMembers(ZooKeeper zooKeeper) throws KeeperException, InterruptedException {
+            try {
+                return !zooKeeper.getChildren(connection.path(MemberAnnouncement.PATH), false).isEmpty();
+            } catch (KeeperException.NoNodeException none) {
+                return false;
+            }
         }
 
         /** Every server would keep them in its memory for ever. @return whether they are gone */

@@ -26,7 +26,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class MemberAnnouncement implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MemberAnnouncement.class);
-    private static final String PATH = "/members";
+
+    /** Below the cluster's namespace. It has one ephemeral child for each node with a session. */
+    public static final String PATH = "/members";
+
     private static final Duration WITHDRAWN_WITHIN = Duration.ofMillis(500);
 
     private final AnnouncedMember self;

@@ -13,4 +13,9 @@ public interface QuorumCheck {
      * @return false if the server must return to the election
      */
     boolean mayJoin(int leader);
+
+    /** Polled before each election, in which the server takes no part until this is true. Must not wait for other nodes. */
+    default boolean mayVote() {
+        return true;
+    }
 }

@@ -101,7 +101,7 @@ final class QuorumMember implements Server {
                 @Override
                 void awaitElection() throws InterruptedException {
                     database.backlog().clear();
-                    while (aside) {
+                    while (aside || (!closing && !quorumCheck.mayVote())) {
                         Thread.sleep(ASIDE_POLL_MILLIS);
                     }
                 }

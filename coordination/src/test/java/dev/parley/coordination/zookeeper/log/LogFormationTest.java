@@ -25,6 +25,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -125,6 +127,38 @@ final class LogFormationTest {
             assertEquals(new LogEvent.BehindTrim(new LogIndex(5_000)), node.read(5_000));
             assertNotEquals(old, node.log().id());
         }
+    }
+
+    @Test
+    void aLogIsNeitherReplacedNorDroppedWhileAMemberHasASession() throws Exception {
+        UUID old = RecordedLog.logOf(form(Optional.empty(), true));
+        UUID replacement = new UUID(3, 4);
+        try (EnsembleConnection member = TestConnections.open(server.connectString())) {
+            member.curator().create().creatingParentsIfNeeded().withMode(CreateMode.EPHEMERAL).forPath(member.path("/members/one"));
+
+            assertInstanceOf(LogFormation.Formed.Refused.class, LogFormation.refound(connection, replacement, new LogIndex(5)));
+            assertInstanceOf(LogRemoval.Result.Failed.class, drop(TestConnections.CONFIG.secret()));
+            assertEquals(List.of(old.toString()), logs());
+        }
+        assertInstanceOf(LogFormation.Formed.Founded.class, LogFormation.refound(connection, replacement, new LogIndex(5)));
+
+        assertInstanceOf(LogRemoval.Result.Failed.class, drop("another secret"));
+        assertInstanceOf(LogRemoval.Result.Deleted.class, drop(TestConnections.CONFIG.secret()));
+        assertInstanceOf(LogRemoval.Result.Absent.class, drop(TestConnections.CONFIG.secret()));
+        assertInstanceOf(LogFormation.Formed.Founded.class, foundBehind(old, true));
+    }
+
+    @Test
+    void theOpenZnodesOfAnotherApplicationAreNotDropped() throws Exception {
+        connection.curator().create().creatingParentsIfNeeded().withACL(ZooDefs.Ids.OPEN_ACL_UNSAFE, true).forPath(connection.path("/brokers"));
+
+        assertInstanceOf(LogRemoval.Result.Failed.class, drop(TestConnections.CONFIG.secret()));
+        assertEquals(List.of("brokers"), connection.curator().getChildren().forPath(connection.path("")));
+    }
+
+    private LogRemoval.Result drop(String secret) {
+        return LogRemoval.run(
+                server.connectString(), new ConnectionConfig(connection.path(""), secret, TestConnections.CONFIG.sessionTimeout()));
     }
 
     private List<String> logs() throws Exception {

@@ -32,6 +32,7 @@ import dev.parley.http.cli.moving.consul.ImportConsulCommand;
 import dev.parley.http.cli.moving.etcd.EtcdCommands;
 import dev.parley.http.cli.node.ClusterCommand;
 import dev.parley.http.cli.node.DevCommand;
+import dev.parley.http.cli.node.DropLogCommand;
 import dev.parley.http.cli.node.NodeCommand;
 import dev.parley.http.cli.process.ProcessCommands;
 import dev.parley.http.cli.prove.ProveCommand;
@@ -159,6 +160,7 @@ public final class CommandTree {
         all.put("export", () -> EtcdCommands.exporting());
         all.put("verify", () -> new VerifyCommand());
         all.put("recover", () -> new RecoverCommand());
+        all.put("drop-log", () -> DropLogCommand.line());
         all.put("completion", () -> new CompletionCommand());
         all.put("train", () -> new TrainCommand());
         all.put("train-client", () -> new TrainClientCommand(words -> Main.run(words, terminal)));

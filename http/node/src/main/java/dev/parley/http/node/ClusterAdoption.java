@@ -93,8 +93,8 @@ final class ClusterAdoption {
                 throw new StartFailure(
                         "the cluster " + sibling.id() + " has this node's secret and was created after the"
                                 + " backup, probably by nodes that should have joined this one; stop those nodes, move their"
-                                + " data directories away, delete " + sibling.path()
-                                + " in ZooKeeper, and start this node first."
+                                + " data directories away, " + JoinMessages.dropLog(sibling.id())
+                                + " to delete " + sibling.path() + " in ZooKeeper, and start this node first."
                                 + " To run both clusters, restore with --copy, or use another path in zookeeper.connect");
             }
         }

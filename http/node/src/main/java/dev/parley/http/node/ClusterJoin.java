@@ -1,5 +1,7 @@
 package dev.parley.http.node;
 
+import dev.parley.coordination.failure.FailedConnection.Port;
+import dev.parley.coordination.failure.FailureCause;
 import dev.parley.coordination.zookeeper.connection.Ensemble;
 import dev.parley.coordination.zookeeper.connection.EnsembleConnection;
 import dev.parley.coordination.zookeeper.connection.SecretExchange;
@@ -81,6 +83,10 @@ final class ClusterJoin {
         var connection =
                 runtime.own(EnsembleConnection.open(ensemble, setup.cluster().connection()));
         progress.opened(connection);
+        String servers = ensemble.connectString();
+        connection.login().reportTo(failure -> failure.ifPresentOrElse(
+                reason -> runtime.failures().failed(Port.LOGIN, servers, FailureCause.LOGIN_FAILED, reason),
+                () -> runtime.failures().succeeded(Port.LOGIN, servers)));
         storeFiles.share(
                 new ClusterMaintenanceLock(connection, runtime.environment().nanos()));
         return connection;

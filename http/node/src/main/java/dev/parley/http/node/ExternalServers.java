@@ -1,7 +1,9 @@
 package dev.parley.http.node;
 
 import dev.parley.coordination.tls.NodeTls;
+import dev.parley.coordination.zookeeper.connection.ConnectionConfig;
 import dev.parley.coordination.zookeeper.log.EnsembleSurvey;
+import dev.parley.coordination.zookeeper.log.LogRemoval;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.http.node.directory.NodeIdentity;
@@ -16,6 +18,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Connects to each server in {@code zookeeper.connect} as the node would, without starting the node or writing to its directory. */
@@ -26,15 +29,25 @@ public final class ExternalServers {
 
     /** By server, in the configured order. The node's certificates must be usable. */
     public static Map<String, EnsembleSurvey> survey(NodeConfig config, ZooKeeperSettings.External ensemble) {
+        return asNode(config, connection -> {
+            Map<String, EnsembleSurvey> surveys = new LinkedHashMap<>();
+            for (String server : ensemble.hosts().split(",", -1)) {
+                surveys.put(server, EnsembleSurvey.of(server, connection, TIMEOUT));
+            }
+            return surveys;
+        });
+    }
+
+    /** Deletes the znodes of the configured cluster. */
+    public static LogRemoval.Result dropLog(NodeConfig config, ZooKeeperSettings.External ensemble) {
+        return asNode(config, connection -> LogRemoval.run(ensemble.hosts(), connection));
+    }
+
+    private static <T> T asNode(NodeConfig config, Function<ConnectionConfig, T> action) {
         try {
             Path certificates = Files.createTempDirectory("parley-doctor");
             try {
-                ClusterAccess cluster = access(config, certificates);
-                Map<String, EnsembleSurvey> surveys = new LinkedHashMap<>();
-                for (String server : ensemble.hosts().split(",", -1)) {
-                    surveys.put(server, EnsembleSurvey.of(server, cluster.connection(), TIMEOUT));
-                }
-                return surveys;
+                return action.apply(access(config, certificates).connection());
             } finally {
                 delete(certificates);
             }

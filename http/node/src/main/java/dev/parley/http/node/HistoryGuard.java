@@ -1,14 +1,22 @@
 package dev.parley.http.node;
 
+import dev.parley.coordination.failure.FailedConnection.Port;
+import dev.parley.coordination.failure.FailureCause;
+import dev.parley.coordination.gossip.PeerAddress;
 import dev.parley.coordination.zookeeper.server.EmbeddedZooKeeper;
 import dev.parley.http.node.config.ZooKeeperSettings;
+import dev.parley.http.node.directory.MemberFile;
 import dev.parley.http.node.directory.NodeIdentity;
 import dev.parley.http.node.ensemble.EnsembleGuard;
+import dev.parley.http.node.history.Estrangement;
 import dev.parley.http.node.history.HistoryReport;
 import dev.parley.http.node.history.HistoryRule;
 import dev.parley.http.node.history.HistoryRule.Cause;
 import dev.parley.http.node.history.HistoryRule.Intent;
 import dev.parley.http.node.history.HistoryRule.Objection;
+import dev.parley.http.node.history.ServerUrls;
+import dev.parley.http.node.history.StrangerRule;
+import dev.parley.http.node.history.StrangerRule.Stranger;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.http.node.runtime.StartTask;
 import dev.parley.store.replica.LocalReplica;
@@ -16,6 +24,7 @@ import dev.parley.store.storage.StateStore;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -31,12 +40,15 @@ import org.slf4j.LoggerFactory;
  * keeps answering probes and requests for its status, so that both sides can describe the conflict. Only a node whose log an operator has
  * already given up exits.
  */
-final class HistoryGuard implements InternalApi.HistoryExchange {
+final class HistoryGuard implements InternalApi.HistoryExchange, QuorumGate.Host {
 
     private static final Logger LOG = LoggerFactory.getLogger(HistoryGuard.class);
     private static final String PROBLEM = "history-conflict";
     private static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
+
+    /** A recovered node stops every former member that it has overlooked, so a single slow answer must not pass for silence. */
+    private static final int ROUNDS_BEFORE_RECOVERY = 3;
 
     /**
      * @param members the URLs of the other nodes that are known without ZooKeeper
@@ -50,6 +62,7 @@ final class HistoryGuard implements InternalApi.HistoryExchange {
             Supplier<List<String>> members,
             CompletableFuture<?> listening,
             HistoryAlarm alarm,
+            JoinProgress progress,
             Consumer<String> exit) {}
 
     private final NodeSetup setup;
@@ -73,8 +86,16 @@ final class HistoryGuard implements InternalApi.HistoryExchange {
                 setup.cluster().secret(),
                 setup.cluster().peers(),
                 runtime.environment().nanos()));
-        this.membersBeforeRecovery =
-                identity.newLog().isPresent() ? parts.members().get() : List.of();
+        this.membersBeforeRecovery = identity.newLog().isPresent() ? formerMembers(setup) : List.of();
+    }
+
+    /** Includes this node's own former address, where the original still runs if this directory is a copy. */
+    private static List<String> formerMembers(NodeSetup setup) {
+        return new MemberFile(setup.directory().gossip())
+                .readWithFormer().stream()
+                        .map(PeerAddress::url)
+                        .filter(url -> !url.equals(setup.config().http().advertiseUrl()))
+                        .toList();
     }
 
     @Override
@@ -97,8 +118,7 @@ final class HistoryGuard implements InternalApi.HistoryExchange {
             StartTask.result(parts.listening());
             while (!checkStart() && runtime.stop().of(RETRY_PAUSE)) {}
         }
-        var gate = new QuorumGate(probes, parts.own()::report, this::urls, runtime.stop());
-        parts.server().beforeJoiningQuorum(leader -> gate.mayJoin(leader) && !stopped.isDone());
+        parts.server().beforeJoiningQuorum(new QuorumGate(probes, this, runtime.stop()));
         Thread.ofVirtual().name("history-guard").start(this::watch);
         return !stopped.isDone() && !runtime.stop().isOver();
     }
@@ -108,9 +128,19 @@ final class HistoryGuard implements InternalApi.HistoryExchange {
         var unused = stopped.thenAccept(detail -> replica.stopServing(PROBLEM, detail));
     }
 
+    /** @throws StartFailure if a former member has appeared while this recovered node was waiting for ZooKeeper */
+    void requireNoFormerMember() {
+        judge(Intent.START).filter(found -> found.cause() == Cause.FOREIGN_LOG).ifPresent(objection -> {
+            throw new StartFailure(explain(objection));
+        });
+    }
+
     /** Returns false while the node has to wait. */
     private boolean checkStart() {
-        probes.send(parts.own().report(), urls()).done().join();
+        int rounds = membersBeforeRecovery.isEmpty() ? 1 : ROUNDS_BEFORE_RECOVERY;
+        for (int round = 0; round < rounds && !runtime.stop().isOver(); round++) {
+            probes.send(parts.own().report(), urls()).done().join();
+        }
         if (parts.store().log().isEmpty()) {
             leaveReplacedEnsemble();
             return true;
@@ -163,15 +193,35 @@ final class HistoryGuard implements InternalApi.HistoryExchange {
     private void checkOnce() {
         // A probe informs both nodes, so each pair of nodes needs only one probe per interval.
         Set<String> silent = urls();
+        probes.forgetStrangersExcept(silent);
         probes.since(runtime.nanos() - INTERVAL.toNanos())
                 .forEach(report -> silent.remove(report.sender().url()));
+        silent.addAll(probes.estranged().keySet());
         if (!silent.isEmpty()) {
             probes.send(parts.own().report(), silent).done().join();
         }
+        reportStrangers();
         judge(Intent.CONTINUE).ifPresent(this::stop);
         if (!stopped.isDone()) {
             probes.recent().forEach(parts.own()::learnFrom);
             forgetResolvedConflict();
+        }
+    }
+
+    /** Only voters count, because the address of a former member may rightly belong to another cluster by now. */
+    private void reportStrangers() {
+        Map<String, Estrangement> estranged = probes.estranged();
+        if (!estranged.isEmpty()) {
+            new StrangerRule(report(), serverUrls(), estranged).strangeVoters().forEach(this::reportStranger);
+        }
+    }
+
+    private void reportStranger(Stranger stranger) {
+        String url = setup.cluster().peers().url(stranger.url());
+        if (stranger.why() instanceof Estrangement.SecretRejected) {
+            runtime.failures().failed(Port.HTTP, url, FailureCause.WRONG_SECRET, "");
+        } else {
+            runtime.failures().failed(Port.HTTP, url, FailureCause.OTHER_CLUSTER, "it " + stranger.why().cause());
         }
     }
 
@@ -208,7 +258,34 @@ final class HistoryGuard implements InternalApi.HistoryExchange {
                 .ifPresent(url -> identity.rememberConflictingNode(""));
     }
 
-    private Set<String> urls() {
+    @Override
+    public HistoryReport report() {
+        return parts.own().report();
+    }
+
+    @Override
+    public boolean hasStoppedServing() {
+        return stopped.isDone();
+    }
+
+    @Override
+    public void keptOutBy(Optional<Stranger> stranger) {
+        parts.progress().keptOutBy(stranger.map(setup.joinMessages()::keptOutBy));
+    }
+
+    @Override
+    public Map<Integer, String> serverUrls() {
+        return ServerUrls.of(
+                setup.config().zookeeper() instanceof ZooKeeperSettings.Embedded embedded ? embedded.others() : List.of(),
+                new EnsembleGuard(setup.directory().path())
+                        .agreement()
+                        .map(stored -> stored.committed().voters())
+                        .orElse(List.of()),
+                urls());
+    }
+
+    @Override
+    public Set<String> urls() {
         Set<String> urls = new HashSet<>(parts.members().get());
         urls.addAll(membersBeforeRecovery);
         identity.conflictingNode().ifPresent(urls::add);
@@ -226,9 +303,7 @@ final class HistoryGuard implements InternalApi.HistoryExchange {
             case FOREIGN_LOG ->
                 identity.newLog().isEmpty()
                         ? setup.joinMessages().otherCluster(url)
-                        : data + " starts a new cluster, but the node at " + url
-                                + " is still running with different data; stop all other nodes first, and restart"
-                                + " them with empty directories";
+                        : setup.joinMessages().stillRunning(url);
             case RIVAL_RECOVERY ->
                 "this node and the node at " + url + " come from different recoveries of the same cluster";
             case SUPERSEDED -> "the node at " + url + " holds a different history with a newer list of voters";

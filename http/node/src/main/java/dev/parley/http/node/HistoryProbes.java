@@ -3,6 +3,7 @@ package dev.parley.http.node;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.http.api.cluster.InternalAnswers;
+import dev.parley.http.node.history.Estrangement;
 import dev.parley.http.node.history.HistoryReport;
 import dev.parley.store.data.Limits;
 import dev.parley.store.proof.HistoryChain;
@@ -10,9 +11,11 @@ import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -39,6 +42,7 @@ final class HistoryProbes implements AutoCloseable {
     private final PeerClient client;
     private final LongSupplier nanos;
     private final Map<String, Received> byUrl = new ConcurrentSkipListMap<>();
+    private final Map<String, Estrangement> estranged = new ConcurrentSkipListMap<>();
 
     /** Created for the first probe, so that a single node does without it. */
     private @Nullable HttpClient connections;
@@ -84,32 +88,56 @@ final class HistoryProbes implements AutoCloseable {
      *
      * @param answers grows as answers arrive. Unlike a probe from another node, which may have waited in a socket while this process was
      *     paused, an answer is never older than the round.
-     * @param done completes when each probe has been answered or has failed
+     * @param probes by URL; each completes when it has been answered or has failed
      */
-    record Round(Collection<HistoryReport> answers, CompletableFuture<Void> done) {}
+    record Round(Collection<HistoryReport> answers, Map<String, CompletableFuture<Void>> probes) {
 
-    /** Probes all URLs at once. */
-    Round send(HistoryReport own, Collection<String> urls) {
-        Map<String, String> headers = Map.of(InternalAnswers.HISTORY_HEADER, own.encode());
-        Collection<HistoryReport> answers = new ConcurrentLinkedQueue<>();
-        CompletableFuture<?>[] probes = urls.stream()
-                .map(url -> CompletableFuture.runAsync(
-                        () -> connections()
-                                .flatMap(http -> probe(http, url, headers))
-                                .ifPresent(answers::add),
-                        Thread::startVirtualThread))
-                .toArray(CompletableFuture<?>[]::new);
-        return new Round(answers, CompletableFuture.allOf(probes));
+        CompletableFuture<Void> done() {
+            return CompletableFuture.allOf(probes.values().toArray(CompletableFuture<?>[]::new));
+        }
+
+        boolean awaits(String url) {
+            CompletableFuture<Void> probe = probes.get(url);
+            return probe != null && !probe.isDone();
+        }
     }
 
-    private Optional<HistoryReport> probe(HttpClient http, String url, Map<String, String> headers) {
-        if (client.get(http, url, InternalApi.FRESHNESS, headers) instanceof PeerClient.Reply.Answer(var answer)) {
+    /** Probes all URLs at once. */
+    Round send(HistoryReport own, Set<String> urls) {
+        Collection<HistoryReport> answers = new ConcurrentLinkedQueue<>();
+        Map<String, CompletableFuture<Void>> probes = new HashMap<>();
+        for (String url : urls) {
+            Runnable probe = () -> connections().flatMap(http -> probe(http, url, own)).ifPresent(answers::add);
+            probes.put(url, CompletableFuture.runAsync(probe, Thread::startVirtualThread));
+        }
+        return new Round(answers, probes);
+    }
+
+    private Optional<HistoryReport> probe(HttpClient http, String url, HistoryReport own) {
+        PeerClient.Reply reply =
+                client.get(http, url, InternalApi.FRESHNESS, Map.of(InternalAnswers.HISTORY_HEADER, own.encode()));
+        if (reply instanceof PeerClient.Reply.Answer(var answer)) {
             HistoryReport report = HistoryReport.decode(answer.path("history").asText())
                     .orElseGet(() -> ofEarlierRelease(http, url, answer));
             remember(report);
+            Estrangement.between(own, report).ifPresentOrElse(why -> estranged.put(url, why), () -> estranged.remove(url));
             return Optional.of(report);
         }
+        if (reply instanceof PeerClient.Reply.Forbidden && !(estranged.get(url) instanceof Estrangement.SecretRejected)) {
+            // Another process has taken the address, and must not pass for the sender of the last report.
+            byUrl.remove(url);
+            estranged.put(url, new Estrangement.SecretRejected());
+        }
         return Optional.empty();
+    }
+
+    /** The nodes whose last answer was that of a stranger, by the URL that was probed. Later silence changes nothing. */
+    Map<String, Estrangement> estranged() {
+        return Map.copyOf(estranged);
+    }
+
+    void forgetStrangersExcept(Set<String> urls) {
+        estranged.keySet().retainAll(urls);
     }
 
     /** Earlier releases have no chain, and announce a recovery even if it never starts, so only a ready node is believed. */

@@ -5,6 +5,7 @@ import dev.parley.coordination.zookeeper.server.ServerStartException;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.ZooKeeperPeer;
 import dev.parley.http.node.config.ZooKeeperSettings;
+import dev.parley.http.node.history.StrangerRule.Stranger;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -34,7 +35,13 @@ record JoinMessages(NodeConfig config, PeerHttp peerHttp) {
         return why.contains("NOAUTH")
                 ? ensemble() + " expects a different cluster secret, or belongs to another cluster; pass the"
                         + " correct secret with --secret-file"
+                        + (config.zookeeper() instanceof ZooKeeperSettings.External ? ", or check zookeeper.connect" : "")
                 : ensemble() + " is not ready: " + why;
+    }
+
+    /** A server that requires no login can still refuse the node for another reason, so both are given. */
+    static String afterFailedLogin(String reason, String why) {
+        return "the SASL login failed and will be repeated, because " + reason + " (" + why + ")";
     }
 
     private boolean isExternalWithTls() {
@@ -45,7 +52,31 @@ record JoinMessages(NodeConfig config, PeerHttp peerHttp) {
     /** @param those who belong to the other cluster */
     String otherCluster(String those) {
         return "the data in " + config.dataDirectory() + " belongs to a different cluster than " + those
-                + ", or to a log that this cluster has replaced; choose an empty directory with --data";
+                + ", or to a log that this cluster has replaced; check "
+                + (config.zookeeper() instanceof ZooKeeperSettings.External ? "zookeeper.connect or --join" : "zookeeper.embedded.peers")
+                + ", and if that is the right cluster, choose an empty directory with --data";
+    }
+
+    String stillRunning(String url) {
+        return "the data in " + config.dataDirectory() + " starts a new cluster, but the node at " + url
+                + " is still running with different data; nothing was changed. To replace that cluster, stop all its"
+                + " nodes first. To rehearse beside it, use another cluster secret and another place in ZooKeeper, as"
+                + " docs/operating/recovery.md describes";
+    }
+
+    String keptOutBy(Stranger stranger) {
+        return "this node does not follow ZooKeeper's leader, because the node at " + peerHttp.url(stranger.url()) + " "
+                + stranger.why().cause() + "; " + stranger.why().remedy();
+    }
+
+    String oldLogRemains(String cluster) {
+        return "the data in " + config.dataDirectory() + " was restored, but " + ensemble()
+                + " still holds another log of the cluster " + cluster + "; to replace that cluster, stop its nodes and "
+                + dropLog(cluster) + ". To keep it, use another path in zookeeper.connect";
+    }
+
+    static String dropLog(String cluster) {
+        return "run parley drop-log " + cluster + " with this node's settings";
     }
 
     String otherEnsemble(ZooKeeperPeer peer) {

@@ -20,6 +20,7 @@ final class JoinProgress {
     private volatile String waitsFor = "the node is still starting";
     private volatile Optional<EnsembleConnection> connection = Optional.empty();
     private volatile Optional<Rebuild> rebuild = Optional.empty();
+    private volatile Optional<String> keptOut = Optional.empty();
     private volatile long logBytesMax;
     private volatile OptionalInt entryBytesMax = OptionalInt.empty();
     private String lastWarning = ""; // used by the joining thread only
@@ -39,7 +40,16 @@ final class JoinProgress {
     }
 
     String waitsFor() {
-        return waitsFor;
+        return keptOut.orElse(waitsFor);
+    }
+
+    /** @param sentence why the node's server stays out of the quorum, which is then the cause of any other wait */
+    void keptOutBy(Optional<String> sentence) {
+        keptOut = sentence;
+    }
+
+    boolean isKeptOut() {
+        return keptOut.isPresent();
     }
 
     /** Logs a warning unless the previous one was for the same state. */

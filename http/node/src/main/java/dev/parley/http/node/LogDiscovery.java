@@ -3,6 +3,7 @@ package dev.parley.http.node;
 import dev.parley.coordination.zookeeper.connection.EnsembleConnection;
 import dev.parley.coordination.zookeeper.log.LogFormation;
 import dev.parley.coordination.zookeeper.log.LogFormation.Formed;
+import dev.parley.coordination.zookeeper.recipe.MemberAnnouncement;
 import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.http.node.directory.UnfoundedLog;
 import dev.parley.http.node.runtime.StartFailure;
@@ -29,6 +30,7 @@ final class LogDiscovery {
     private final OpenTables tables;
     private final JoinProgress progress;
     private final JoinMessages messages;
+    private final FormerSessions formerSessions;
     private final long startNanos;
 
     LogDiscovery(NodeSetup setup, NodeRuntime runtime, OpenTables tables, JoinProgress progress) {
@@ -37,6 +39,8 @@ final class LogDiscovery {
         this.tables = tables;
         this.progress = progress;
         this.messages = setup.joinMessages();
+        var client = new PeerClient(setup.cluster().secret(), setup.cluster().peers(), AGAIN_LATER);
+        this.formerSessions = new FormerSessions(member -> NameClaim.isAlive(client, member));
         this.startNanos = runtime.nanos();
     }
 
@@ -56,8 +60,8 @@ final class LogDiscovery {
                     LOG.atInfo().addKeyValue("log", log).log("created the cluster's log");
                     return Optional.of(log);
                 }
-                case Formed.Refused(var reason, String detail) -> refused(reason, detail);
-                case Formed.Unavailable(String why) -> unavailable(known.isPresent(), why);
+                case Formed.Refused(var reason, String detail) -> refused(connection, reason, detail);
+                case Formed.Unavailable(String why) -> unavailable(known.isPresent(), connection.login().reason().map(reason -> JoinMessages.afterFailedLogin(reason, why)).orElse(why));
             }
         }
         return Optional.empty();
@@ -72,6 +76,9 @@ final class LogDiscovery {
                     runtime.environment().ids());
         }
         UnfoundedLog log = tables.newLog().get();
+        if (log.replaces()) {
+            tables.history().requireNoFormerMember();
+        }
         Supplier<Formed> founding = () -> log.form(
                 connection,
                 tables.store().durable().applied(),
@@ -83,9 +90,13 @@ final class LogDiscovery {
         return formed;
     }
 
-    private void refused(LogFormation.Reason reason, String detail) {
+    private void refused(EnsembleConnection connection, LogFormation.Reason reason, String detail) {
         switch (reason) {
+            case FORMER_MEMBERS -> awaitFormerSessions(connection, detail);
             case OTHER_LOG -> {
+                if (tables.newLog().isPresent() && connection.isExternal()) {
+                    throw new StartFailure(messages.oldLogRemains(setup.cluster().id()));
+                }
                 // The ensemble may need the server of a peer, so a peer stays, and serves nothing.
                 if (!(setup.config().zookeeper() instanceof ZooKeeperSettings.Embedded embedded)
                         || embedded.others().isEmpty()) {
@@ -109,6 +120,17 @@ final class LogDiscovery {
         }
     }
 
+    private void awaitFormerSessions(EnsembleConnection connection, String detail) {
+        MemberAnnouncement.read(connection)
+                .flatMap(announced -> formerSessions.running(announced, runtime.nanos()))
+                .ifPresent(member -> {
+                    throw new StartFailure(messages.stillRunning(member.url()));
+                });
+        progress.waitsFor(detail + "; those of killed nodes expire after their zookeeper.session-timeout");
+        progress.warnOnce(LogFormation.Reason.FORMER_MEMBERS.code(), detail);
+        runtime.stop().of(AGAIN_LATER);
+    }
+
     private void shutUntilDecided(LogFormation.Reason reason, String detail) {
         runtime.replica().shutBroken(reason.code());
         progress.warnOnce(
@@ -123,6 +145,10 @@ final class LogDiscovery {
                             "zookeeper",
                             new OfflineReplica(
                                     tables.store(), runtime.environment().nanos(), startNanos));
+        }
+        if (!hasData && progress.isKeptOut() && !tables.bootstrap().mayFound()) {
+            // The peers may have founded their cluster since this node started, and an empty node can take their id.
+            tables.adoption().requireClusterOf(tables.bootstrap());
         }
         progress.waitsFor(messages.unavailable(why));
         if (runtime.nanos() - startNanos > USUAL_START.toNanos()) {

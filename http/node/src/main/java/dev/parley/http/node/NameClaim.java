@@ -81,7 +81,7 @@ final class NameClaim {
                 .filter(member -> !member.incarnation().equals(self.incarnation()))
                 .toList();
         for (AnnouncedMember member : namesakes) {
-            if (isAlive(member)) {
+            if (isAlive(client, member)) {
                 throw refusal(member);
             }
         }
@@ -89,7 +89,7 @@ final class NameClaim {
     }
 
     /** This node itself may answer there. The release before this one does not say who answers, but this node would. */
-    private boolean isAlive(AnnouncedMember member) {
+    static boolean isAlive(PeerClient client, AnnouncedMember member) {
         return switch (client.get(member.url(), InternalApi.JOIN)) {
             case PeerClient.Reply.Answer(var content) ->
                 content.path("incarnation")

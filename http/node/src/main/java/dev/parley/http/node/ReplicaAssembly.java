@@ -105,6 +105,7 @@ final class ReplicaAssembly {
                         () -> urlsKnownOfOthers(setup.self().node(), setup.directory()),
                         listening,
                         alarm,
+                        progress,
                         end));
         if (setup.config().zookeeper() instanceof ZooKeeperSettings.Embedded embedded
                 && !embedded.others().isEmpty()) {

@@ -1,11 +1,14 @@
 package dev.parley.http.node;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.parley.coordination.tls.PeerHttp;
+import dev.parley.http.node.history.Estrangement;
 import dev.parley.http.node.history.HistoryReport;
+import dev.parley.http.node.history.StrangerRule.Stranger;
 import dev.parley.http.node.runtime.StopSignal;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.proof.HistoryChain;
@@ -13,13 +16,19 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Server 1 returns from a pause with writes that the other voters may have forgotten, and finds server 2 elected. */
 @Tag("slow")
@@ -32,8 +41,38 @@ final class QuorumGateTest {
 
     private final List<HttpServer> servers = new ArrayList<>();
     private final Set<String> urls = new HashSet<>();
+    private final Map<Integer, String> serverUrls = new HashMap<>();
+    private HistoryChain chain = OWN;
+    private Optional<Stranger> shown = Optional.empty();
     private final HistoryProbes probes = new HistoryProbes("parley", "0123456789abcdef", PeerHttp.PLAIN, () -> 0);
-    private final QuorumGate gate = new QuorumGate(probes, () -> report(1, OWN), () -> urls, new StopSignal());
+    private final QuorumGate gate = new QuorumGate(probes, new ServerOne(), new StopSignal());
+
+    private final class ServerOne implements QuorumGate.Host {
+        @Override
+        public HistoryReport report() {
+            return QuorumGateTest.report(1, chain);
+        }
+
+        @Override
+        public Set<String> urls() {
+            return urls;
+        }
+
+        @Override
+        public Map<Integer, String> serverUrls() {
+            return serverUrls;
+        }
+
+        @Override
+        public void keptOutBy(Optional<Stranger> stranger) {
+            shown = stranger;
+        }
+
+        @Override
+        public boolean hasStoppedServing() {
+            return false;
+        }
+    }
 
     @AfterEach
     void close() {
@@ -82,6 +121,34 @@ final class QuorumGateTest {
         assertFalse(gate.mayJoin(LEADER));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLeaderThatRejectedTheSecretIsFollowedOnlyOnceItAcceptsIt(boolean hasData) throws IOException {
+        chain = hasData ? OWN : HistoryChain.EMPTY;
+        // The node's real peer has the same number as the server that the wrong list of peers leads to.
+        serve(report(LEADER, OWN), 0);
+        var status = new AtomicInteger(403);
+        serve(report(LEADER, OWN), status::get);
+
+        assertFalse(gate.mayJoin(LEADER));
+        assertTrue(gate.mayVote());
+        assertEquals(Optional.of(new Stranger(serverUrls.get(LEADER), new Estrangement.SecretRejected())), shown);
+        status.set(503);
+        assertFalse(gate.mayJoin(LEADER));
+        status.set(200);
+        assertTrue(gate.mayJoin(LEADER));
+        assertEquals(Optional.empty(), shown);
+    }
+
+    @Test
+    void aServerAmongStrangersNeitherLeadsNorVotes() throws IOException {
+        serve(report(LEADER, OWN), () -> 403);
+        serve(report(3, OWN), () -> 403);
+
+        assertFalse(gate.mayJoin(1));
+        assertFalse(gate.mayVote());
+    }
+
     private static HistoryReport report(int server, HistoryChain chain) {
         return new HistoryReport(
                 new HistoryReport.Sender("parley", "n" + server, "http://n" + server, "/data"),
@@ -95,17 +162,23 @@ final class QuorumGateTest {
 
     /** @param failures the number of probes that fail before the first answer */
     private void serve(HistoryReport report, int failures) throws IOException {
-        byte[] body = ("{\"history\":\"" + report.encode() + "\"}").getBytes(StandardCharsets.UTF_8);
         var requests = new AtomicInteger();
+        serve(report, () -> requests.getAndIncrement() < failures ? 503 : 200);
+    }
+
+    private void serve(HistoryReport report, IntSupplier status) throws IOException {
+        byte[] body = ("{\"history\":\"" + report.encode() + "\"}").getBytes(StandardCharsets.UTF_8);
         HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         server.createContext(InternalApi.FRESHNESS, exchange -> {
             try (exchange) {
-                exchange.sendResponseHeaders(requests.getAndIncrement() < failures ? 503 : 200, body.length);
+                exchange.sendResponseHeaders(status.getAsInt(), body.length);
                 exchange.getResponseBody().write(body);
             }
         });
         server.start();
         servers.add(server);
-        urls.add("http://127.0.0.1:" + server.getAddress().getPort());
+        String url = "http://127.0.0.1:" + server.getAddress().getPort();
+        urls.add(url);
+        serverUrls.put(report.voters().self(), url);
     }
 }

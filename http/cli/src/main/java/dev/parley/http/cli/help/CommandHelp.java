@@ -52,6 +52,7 @@ public final class CommandHelp {
                     "restore",
                     "extract",
                     "recover",
+                    "drop-log",
                     "import",
                     "export"),
             new Group("Help", "help", "completion"));

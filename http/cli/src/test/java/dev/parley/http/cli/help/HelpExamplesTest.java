@@ -71,8 +71,8 @@ final class HelpExamplesTest {
             "needs a history of two hours",
             "hook test",
             "needs a chat",
-            "import etcd",
-            "needs etcd");
+            "(import etcd|drop-log)",
+            "needs etcd or an external ZooKeeper");
 
     private static final Pattern WORD = Pattern.compile("'([^']*)'|\"([^\"]*)\"|(\\S+)");
 

@@ -108,6 +108,7 @@ public final class SurvivorRecovery {
             RevisionJump.commit(state, gap, AUTHOR, unchanged -> List.of());
             return recovered.jump().to();
         });
+        new MemberFile(directory.gossip()).retireAll();
         new UnfoundedLog(log, true).writeTo(directory.identity());
         OfflineTool.RECOVER.finish(directory);
         return recovered;

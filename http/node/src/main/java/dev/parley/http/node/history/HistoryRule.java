@@ -161,17 +161,26 @@ public final class HistoryRule {
     }
 
     private boolean runsForeignLog(HistoryReport other) {
-        if (sharesLog(other) || own.voters().self() == 0) {
+        if (sharesLog(other)) {
             return false;
         }
+        boolean hasServer = own.voters().self() != 0;
         if (own.phase() == Phase.FOUNDING) {
-            return other.phase() != Phase.STARTING;
+            return (hasServer || other.sender().cluster().equals(own.sender().cluster())) && !isStranded(other);
         }
         // After a change of the voters, the founding addresses may legitimately belong to another cluster.
-        return other.phase() == Phase.JOINED
+        return hasServer
+                && other.phase() == Phase.JOINED
                 && own.voters().version() == Membership.FOUNDING
                 && own.voters().ids().size() > 1
                 && others.stream().noneMatch(peer -> sharesLog(peer) && hasJoined(peer));
+    }
+
+    /** A voter that was restarted after the loss of its majority has never served, and cannot begin to. */
+    private boolean isStranded(HistoryReport node) {
+        return node.phase() == Phase.STARTING
+                && node.voters().votes()
+                && !node.voters().isMajority(others.stream().filter(peer -> peer.log().equals(node.log())));
     }
 
     private boolean sharesLog(HistoryReport other) {

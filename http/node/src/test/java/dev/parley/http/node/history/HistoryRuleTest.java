@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class HistoryRuleTest {
@@ -176,6 +177,32 @@ final class HistoryRuleTest {
         assertEquals(Optional.of(Cause.FOREIGN_LOG), decide(Intent.START, founding, follower(2, RIGHT)));
         assertContinues(founding, in(Phase.STARTING, follower(2, RIGHT)));
         assertContinues(follower(2, RIGHT), founding);
+    }
+
+    @Test
+    void aRecoveredCopyNeverStartsBesideMembersThatServeOrSoonCould() {
+        for (int seed = 0; seed < 1_000; seed++) {
+            var random = new Random(seed);
+            VoterList ownVoters = random.nextBoolean() ? VoterList.NONE : new VoterList(0, 0, THREE, 1, false);
+            HistoryReport copy = report(Phase.FOUNDING, "new", List.of(), ownVoters, LEFT);
+            boolean isExternal = random.nextBoolean();
+            HistoryReport[] running = IntStream.rangeClosed(1, 3)
+                    .filter(id -> random.nextBoolean())
+                    .mapToObj(id -> isExternal ? node(VoterList.NONE, RIGHT) : follower(id, RIGHT))
+                    .map(member -> in(random.nextBoolean() ? Phase.JOINED : Phase.STARTING, member))
+                    .toArray(HistoryReport[]::new);
+
+            boolean isLost =
+                    running.length == 0 || (running.length == 1 && !isExternal && running[0].phase() == Phase.STARTING);
+            assertEquals(
+                    isLost ? Optional.empty() : Optional.of(Cause.FOREIGN_LOG),
+                    decide(Intent.START, copy, running),
+                    "seed " + seed);
+            for (HistoryReport member : running) {
+                assertContinues(member, copy);
+                assertEquals(List.of(), new HistoryRule(member, List.of(copy)).conflicts());
+            }
+        }
     }
 
     @Test
