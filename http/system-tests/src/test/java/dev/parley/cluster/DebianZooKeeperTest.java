@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.fixture.ParleyProcess;
+import dev.parley.fixture.StockZooKeeper;
 import dev.parley.fixture.TestProgram;
 import dev.parley.http.TestPorts;
 import java.io.IOException;
@@ -28,65 +29,23 @@ import org.junit.jupiter.api.io.TempDir;
 /** A node on the server from Debian's package {@code zookeeper}, set up as a company might: with a required login and a hard quota. */
 @Tag("extended")
 final class DebianZooKeeperTest {
-    private static final String SERVER_JAR = "/usr/share/java/zookeeper.jar";
-    private static final String LOGIN_MODULE = "org.apache.zookeeper.server.auth.DigestLoginModule";
-
     @TempDir
     Path directory;
 
-    private final int port = TestPorts.free(2);
-    private final int zooKeeperPort = port + 1;
+    private final int port = TestPorts.free(1);
     private final HttpClient client = HttpClient.newHttpClient();
-    private Process zooKeeper;
+    private StockZooKeeper zooKeeper;
 
     @BeforeEach
-    void startZooKeeper() throws IOException {
-        assertTrue(Files.exists(Path.of(SERVER_JAR)), "install Debian's package zookeeper");
-        Files.writeString(
-                directory.resolve("jaas"),
-                "Server { %1$s required user_parley=\"word\"; }; Client { %1$s required username=\"parley\" password=\"word\"; };"
-                        .formatted(LOGIN_MODULE));
-        Files.write(
-                directory.resolve("zoo.cfg"),
-                List.of(
-                        "dataDir=" + directory.resolve("zookeeper"),
-                        "clientPortAddress=127.0.0.1",
-                        "clientPort=" + zooKeeperPort,
-                        "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider",
-                        "sessionRequireClientSASLAuth=true",
-                        "enforceQuota=true",
-                        "admin.enableServer=false",
-                        "preAllocSize=1024"));
-        zooKeeper = run("org.apache.zookeeper.server.ZooKeeperServerMain", "zoo.cfg");
-        ParleyProcess.await("ZooKeeper's port", this::isListening);
+    void startZooKeeper() {
+        zooKeeper = new StockZooKeeper(directory);
+        zooKeeper.start("word");
     }
 
     @AfterEach
     void stop() {
         client.close();
-        if (zooKeeper != null) {
-            zooKeeper.destroyForcibly().onExit().join();
-        }
-    }
-
-    private Process run(String mainClass, String... arguments) throws IOException {
-        List<String> command = TestProgram.java(SERVER_JAR, mainClass);
-        command.add(1, "-Djava.security.auth.login.config=jaas");
-        command.addAll(List.of(arguments));
-        return new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(directory.resolve(mainClass + ".log").toFile())
-                .start();
-    }
-
-    private boolean isListening() {
-        assertTrue(zooKeeper.isAlive());
-        try (var socket = new Socket(InetAddress.getLoopbackAddress(), zooKeeperPort)) {
-            return socket.isConnected();
-        } catch (IOException notYet) {
-            return false;
-        }
+        zooKeeper.close();
     }
 
     private void configure(String password) throws IOException {
@@ -95,11 +54,11 @@ final class DebianZooKeeperTest {
                 http:
                   port: %d
                 zookeeper:
-                  connect: 127.0.0.1:%d
+                  connect: %s
                   sasl:
                     user: parley
                     password-file: password
-                """.formatted(port, zooKeeperPort));
+                """.formatted(port, zooKeeper.address()));
     }
 
     private void assertDoctorSays(String expected) {
@@ -127,9 +86,9 @@ final class DebianZooKeeperTest {
             assertEquals(201, send("PUT", "/v1/kv/a?timeout=30s", "1").statusCode());
             assertTrue(send("GET", "/v1/status", "").body().contains("\"entry_bytes_max\":10"));
 
-            String server = "127.0.0.1:" + zooKeeperPort;
+            String server = zooKeeper.address();
             Process setQuota =
-                    run("org.apache.zookeeper.ZooKeeperMain", "-server", server, "setquota", "-B", "100000", "/parley");
+                    zooKeeper.run("org.apache.zookeeper.ZooKeeperMain", "-server", server, "setquota", "-B", "100000", "/parley");
             assertEquals(0, setQuota.waitFor());
             HttpResponse<String> refused = send("PUT", "/v1/kv/large?timeout=30s", "x".repeat(200_000));
             assertEquals(507, refused.statusCode(), refused::body);
