@@ -5,11 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.fixture.ParleyProcess;
 import dev.parley.fixture.StockZooKeeper;
-import dev.parley.fixture.TestProgram;
 import dev.parley.http.TestPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -19,7 +16,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -87,8 +83,8 @@ final class DebianZooKeeperTest {
             assertTrue(send("GET", "/v1/status", "").body().contains("\"entry_bytes_max\":10"));
 
             String server = zooKeeper.address();
-            Process setQuota =
-                    zooKeeper.run("org.apache.zookeeper.ZooKeeperMain", "-server", server, "setquota", "-B", "100000", "/parley");
+            Process setQuota = zooKeeper.run(
+                    "org.apache.zookeeper.ZooKeeperMain", "-server", server, "setquota", "-B", "100000", "/parley");
             assertEquals(0, setQuota.waitFor());
             HttpResponse<String> refused = send("PUT", "/v1/kv/large?timeout=30s", "x".repeat(200_000));
             assertEquals(507, refused.statusCode(), refused::body);

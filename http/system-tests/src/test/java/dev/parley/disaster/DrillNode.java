@@ -107,12 +107,14 @@ final class DrillNode {
     /** Replaces the running node's data with a backup of it. */
     DrillNode restore(String flags) {
         parley("backup --out " + data() + ".backup").output();
-        lose("").parley("restore " + data() + ".backup --data " + data() + " " + flags).output();
+        lose("").parley("restore " + data() + ".backup --data " + data() + " " + flags)
+                .output();
         return this;
     }
 
     DrillNode dropLog(String id) {
-        String flags = settings.entrySet().stream().map(setting -> " --" + setting).collect(Collectors.joining());
+        String flags =
+                settings.entrySet().stream().map(setting -> " --" + setting).collect(Collectors.joining());
         stop().parley("drop-log " + id + flags).output();
         return this;
     }
@@ -121,7 +123,8 @@ final class DrillNode {
     DrillNode lose(String path) {
         stop();
         assertDoesNotThrow(() -> Files.move(
-                data().resolve(path), Files.createTempDirectory(data().getParent(), "lost").resolve("files")));
+                data().resolve(path),
+                Files.createTempDirectory(data().getParent(), "lost").resolve("files")));
         return this;
     }
 

@@ -111,7 +111,9 @@ final class DrillSite implements AutoCloseable {
     /** The running voters of another cluster, which has some data. */
     List<DrillNode> staging(Map<String, String> settings) {
         List<DrillNode> voters = IntStream.of(4, 5, 6)
-                .mapToObj(node -> node(node, newPath(), voter(node - 3, 4, 5, 6), List.of("own")).set(settings).start())
+                .mapToObj(node -> node(node, newPath(), voter(node - 3, 4, 5, 6), List.of("own"))
+                        .set(settings)
+                        .start())
                 .toList();
         voters.forEach(voter -> write(voter.awaitReady(), "own"));
         awaitMemberFile(voters.getLast());
@@ -128,7 +130,9 @@ final class DrillSite implements AutoCloseable {
     private static void awaitMemberFile(DrillNode node) {
         Path file = node.data().resolve("gossip/members");
         ParleyProcess.await(
-                "three members", () -> Files.exists(file) && assertDoesNotThrow(() -> Files.readAllLines(file)).size() == 3);
+                "three members",
+                () -> Files.exists(file)
+                        && assertDoesNotThrow(() -> Files.readAllLines(file)).size() == 3);
     }
 
     // -- settings ---------------------------------------------------------------------------------------------------
@@ -139,7 +143,8 @@ final class DrillSite implements AutoCloseable {
                 .mapToObj(index -> {
                     int http = cluster.port(nodes[index]);
                     Ports ports = Ports.derivedFrom(http);
-                    return new ZooKeeperPeer(index + 1, "127.0.0.1", ports.quorum(), ports.election(), ports.client(), http)
+                    return new ZooKeeperPeer(
+                                    index + 1, "127.0.0.1", ports.quorum(), ports.election(), ports.client(), http)
                             .toString();
                 })
                 .collect(Collectors.joining(","));
@@ -149,7 +154,9 @@ final class DrillSite implements AutoCloseable {
     Map<String, String> productionsZooKeeper() {
         return kind == Kind.STOCK
                 ? connecting(zooKeeper.address() + "/production")
-                : Map.of("zookeeper.connect", "127.0.0.1:" + Ports.derivedFrom(cluster.port(1)).client());
+                : Map.of(
+                        "zookeeper.connect",
+                        "127.0.0.1:" + Ports.derivedFrom(cluster.port(1)).client());
     }
 
     Map<String, String> ownZooKeeper() {
@@ -167,7 +174,12 @@ final class DrillSite implements AutoCloseable {
 
     private Map<String, String> connecting(String connect) {
         return Map.of(
-                "zookeeper.connect", connect, "zookeeper.sasl.user", "parley", "zookeeper.sasl.password-file", file(PASSWORD));
+                "zookeeper.connect",
+                connect,
+                "zookeeper.sasl.user",
+                "parley",
+                "zookeeper.sasl.password-file",
+                file(PASSWORD));
     }
 
     Map<String, String> otherSecret() {
@@ -240,7 +252,8 @@ final class DrillSite implements AutoCloseable {
         write(node.awaitReady(), "last");
         KvClient.Answer listing = client.get(node.port(), "/v1/kv?limit=10000&" + PATIENTLY);
         assertEquals(200, listing.status(), listing::body);
-        missing.removeAll(Set.copyOf(Endpoint.readJson(listing.body().getBytes(StandardCharsets.UTF_8)).findValuesAsText("key")));
+        missing.removeAll(Set.copyOf(Endpoint.readJson(listing.body().getBytes(StandardCharsets.UTF_8))
+                .findValuesAsText("key")));
         assertEquals(List.of(), missing, "lost writes");
     }
 

@@ -77,7 +77,8 @@ public final class EnsembleConnection implements AutoCloseable {
         this.config = config;
         this.sendsSecret = ensemble instanceof Ensemble.Embedded;
         this.sessionTimeout = config.sessionTimeout();
-        this.login = new LoginRetry(() -> SaslLogin.diagnose(clientConfig(ensemble, config)), this::replaceRejectedClient);
+        this.login =
+                new LoginRetry(() -> SaslLogin.diagnose(clientConfig(ensemble, config)), this::replaceRejectedClient);
         this.curator = CuratorFrameworkFactory.builder()
                 .connectString(ensemble.connectString())
                 .sessionTimeoutMs((int) config.sessionTimeout().toMillis())

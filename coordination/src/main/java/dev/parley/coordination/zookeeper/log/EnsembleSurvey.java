@@ -37,8 +37,11 @@ public sealed interface EnsembleSurvey {
             EnsembleSurvey survey = of(connection, config, timeout);
             return survey instanceof Usable
                     ? survey
-                    : connection.login().diagnose()
-                            .<EnsembleSurvey>map(reason -> new Unusable("the SASL login failed, because " + reason + "; check the zookeeper.sasl settings"))
+                    : connection
+                            .login()
+                            .diagnose()
+                            .<EnsembleSurvey>map(reason -> new Unusable(
+                                    "the SASL login failed, because " + reason + "; check the zookeeper.sasl settings"))
                             .orElse(survey);
         }
     }

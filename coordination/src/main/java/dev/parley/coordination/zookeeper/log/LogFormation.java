@@ -175,7 +175,9 @@ public final class LogFormation {
 
         private boolean hasMembers(ZooKeeper zooKeeper) throws KeeperException, InterruptedException {
             try {
-                return !zooKeeper.getChildren(connection.path(MemberAnnouncement.PATH), false).isEmpty();
+                return !zooKeeper
+                        .getChildren(connection.path(MemberAnnouncement.PATH), false)
+                        .isEmpty();
             } catch (KeeperException.NoNodeException none) {
                 return false;
             }

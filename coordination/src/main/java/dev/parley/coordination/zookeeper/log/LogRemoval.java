@@ -97,7 +97,8 @@ public final class LogRemoval {
                 .collect(Collectors.joining(", "));
     }
 
-    private static Result delete(EnsembleConnection connection, String path) throws KeeperException, InterruptedException {
+    private static Result delete(EnsembleConnection connection, String path)
+            throws KeeperException, InterruptedException {
         ZooKeeper zooKeeper = connection.handle();
         // The marker goes last, because nodes send their secret to an ensemble that has a log without the marker.
         List<String> children = zooKeeper.getChildren(path, false).stream()

@@ -134,13 +134,19 @@ final class LogFormationTest {
         UUID old = RecordedLog.logOf(form(Optional.empty(), true));
         UUID replacement = new UUID(3, 4);
         try (EnsembleConnection member = TestConnections.open(server.connectString())) {
-            member.curator().create().creatingParentsIfNeeded().withMode(CreateMode.EPHEMERAL).forPath(member.path("/members/one"));
+            member.curator()
+                    .create()
+                    .creatingParentsIfNeeded()
+                    .withMode(CreateMode.EPHEMERAL)
+                    .forPath(member.path("/members/one"));
 
-            assertInstanceOf(LogFormation.Formed.Refused.class, LogFormation.refound(connection, replacement, new LogIndex(5)));
+            assertInstanceOf(
+                    LogFormation.Formed.Refused.class, LogFormation.refound(connection, replacement, new LogIndex(5)));
             assertInstanceOf(LogRemoval.Result.Failed.class, drop(TestConnections.CONFIG.secret()));
             assertEquals(List.of(old.toString()), logs());
         }
-        assertInstanceOf(LogFormation.Formed.Founded.class, LogFormation.refound(connection, replacement, new LogIndex(5)));
+        assertInstanceOf(
+                LogFormation.Formed.Founded.class, LogFormation.refound(connection, replacement, new LogIndex(5)));
 
         assertInstanceOf(LogRemoval.Result.Failed.class, drop("another secret"));
         assertInstanceOf(LogRemoval.Result.Deleted.class, drop(TestConnections.CONFIG.secret()));
@@ -150,7 +156,12 @@ final class LogFormationTest {
 
     @Test
     void theOpenZnodesOfAnotherApplicationAreNotDropped() throws Exception {
-        connection.curator().create().creatingParentsIfNeeded().withACL(ZooDefs.Ids.OPEN_ACL_UNSAFE, true).forPath(connection.path("/brokers"));
+        connection
+                .curator()
+                .create()
+                .creatingParentsIfNeeded()
+                .withACL(ZooDefs.Ids.OPEN_ACL_UNSAFE, true)
+                .forPath(connection.path("/brokers"));
 
         assertInstanceOf(LogRemoval.Result.Failed.class, drop(TestConnections.CONFIG.secret()));
         assertEquals(List.of("brokers"), connection.curator().getChildren().forPath(connection.path("")));
@@ -158,7 +169,8 @@ final class LogFormationTest {
 
     private LogRemoval.Result drop(String secret) {
         return LogRemoval.run(
-                server.connectString(), new ConnectionConfig(connection.path(""), secret, TestConnections.CONFIG.sessionTimeout()));
+                server.connectString(),
+                new ConnectionConfig(connection.path(""), secret, TestConnections.CONFIG.sessionTimeout()));
     }
 
     private List<String> logs() throws Exception {

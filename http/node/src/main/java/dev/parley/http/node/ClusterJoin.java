@@ -84,9 +84,11 @@ final class ClusterJoin {
                 runtime.own(EnsembleConnection.open(ensemble, setup.cluster().connection()));
         progress.opened(connection);
         String servers = ensemble.connectString();
-        connection.login().reportTo(failure -> failure.ifPresentOrElse(
-                reason -> runtime.failures().failed(Port.LOGIN, servers, FailureCause.LOGIN_FAILED, reason),
-                () -> runtime.failures().succeeded(Port.LOGIN, servers)));
+        connection
+                .login()
+                .reportTo(failure -> failure.ifPresentOrElse(
+                        reason -> runtime.failures().failed(Port.LOGIN, servers, FailureCause.LOGIN_FAILED, reason),
+                        () -> runtime.failures().succeeded(Port.LOGIN, servers)));
         storeFiles.share(
                 new ClusterMaintenanceLock(connection, runtime.environment().nanos()));
         return connection;

@@ -221,7 +221,12 @@ final class HistoryGuard implements InternalApi.HistoryExchange, QuorumGate.Host
         if (stranger.why() instanceof Estrangement.SecretRejected) {
             runtime.failures().failed(Port.HTTP, url, FailureCause.WRONG_SECRET, "");
         } else {
-            runtime.failures().failed(Port.HTTP, url, FailureCause.OTHER_CLUSTER, "it " + stranger.why().cause());
+            runtime.failures()
+                    .failed(
+                            Port.HTTP,
+                            url,
+                            FailureCause.OTHER_CLUSTER,
+                            "it " + stranger.why().cause());
         }
     }
 
@@ -276,7 +281,9 @@ final class HistoryGuard implements InternalApi.HistoryExchange, QuorumGate.Host
     @Override
     public Map<Integer, String> serverUrls() {
         return ServerUrls.of(
-                setup.config().zookeeper() instanceof ZooKeeperSettings.Embedded embedded ? embedded.others() : List.of(),
+                setup.config().zookeeper() instanceof ZooKeeperSettings.Embedded embedded
+                        ? embedded.others()
+                        : List.of(),
                 new EnsembleGuard(setup.directory().path())
                         .agreement()
                         .map(stored -> stored.committed().voters())

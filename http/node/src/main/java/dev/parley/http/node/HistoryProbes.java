@@ -107,7 +107,8 @@ final class HistoryProbes implements AutoCloseable {
         Collection<HistoryReport> answers = new ConcurrentLinkedQueue<>();
         Map<String, CompletableFuture<Void>> probes = new HashMap<>();
         for (String url : urls) {
-            Runnable probe = () -> connections().flatMap(http -> probe(http, url, own)).ifPresent(answers::add);
+            Runnable probe =
+                    () -> connections().flatMap(http -> probe(http, url, own)).ifPresent(answers::add);
             probes.put(url, CompletableFuture.runAsync(probe, Thread::startVirtualThread));
         }
         return new Round(answers, probes);
@@ -120,10 +121,12 @@ final class HistoryProbes implements AutoCloseable {
             HistoryReport report = HistoryReport.decode(answer.path("history").asText())
                     .orElseGet(() -> ofEarlierRelease(http, url, answer));
             remember(report);
-            Estrangement.between(own, report).ifPresentOrElse(why -> estranged.put(url, why), () -> estranged.remove(url));
+            Estrangement.between(own, report)
+                    .ifPresentOrElse(why -> estranged.put(url, why), () -> estranged.remove(url));
             return Optional.of(report);
         }
-        if (reply instanceof PeerClient.Reply.Forbidden && !(estranged.get(url) instanceof Estrangement.SecretRejected)) {
+        if (reply instanceof PeerClient.Reply.Forbidden
+                && !(estranged.get(url) instanceof Estrangement.SecretRejected)) {
             // Another process has taken the address, and must not pass for the sender of the last report.
             byUrl.remove(url);
             estranged.put(url, new Estrangement.SecretRejected());

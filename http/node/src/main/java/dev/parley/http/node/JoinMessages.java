@@ -35,7 +35,9 @@ record JoinMessages(NodeConfig config, PeerHttp peerHttp) {
         return why.contains("NOAUTH")
                 ? ensemble() + " expects a different cluster secret, or belongs to another cluster; pass the"
                         + " correct secret with --secret-file"
-                        + (config.zookeeper() instanceof ZooKeeperSettings.External ? ", or check zookeeper.connect" : "")
+                        + (config.zookeeper() instanceof ZooKeeperSettings.External
+                                ? ", or check zookeeper.connect"
+                                : "")
                 : ensemble() + " is not ready: " + why;
     }
 
@@ -53,7 +55,9 @@ record JoinMessages(NodeConfig config, PeerHttp peerHttp) {
     String otherCluster(String those) {
         return "the data in " + config.dataDirectory() + " belongs to a different cluster than " + those
                 + ", or to a log that this cluster has replaced; check "
-                + (config.zookeeper() instanceof ZooKeeperSettings.External ? "zookeeper.connect or --join" : "zookeeper.embedded.peers")
+                + (config.zookeeper() instanceof ZooKeeperSettings.External
+                        ? "zookeeper.connect or --join"
+                        : "zookeeper.embedded.peers")
                 + ", and if that is the right cluster, choose an empty directory with --data";
     }
 
@@ -71,7 +75,8 @@ record JoinMessages(NodeConfig config, PeerHttp peerHttp) {
 
     String oldLogRemains(String cluster) {
         return "the data in " + config.dataDirectory() + " was restored, but " + ensemble()
-                + " still holds another log of the cluster " + cluster + "; to replace that cluster, stop its nodes and "
+                + " still holds another log of the cluster " + cluster
+                + "; to replace that cluster, stop its nodes and "
                 + dropLog(cluster) + ". To keep it, use another path in zookeeper.connect";
     }
 

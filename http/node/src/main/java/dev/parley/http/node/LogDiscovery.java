@@ -61,7 +61,14 @@ final class LogDiscovery {
                     return Optional.of(log);
                 }
                 case Formed.Refused(var reason, String detail) -> refused(connection, reason, detail);
-                case Formed.Unavailable(String why) -> unavailable(known.isPresent(), connection.login().reason().map(reason -> JoinMessages.afterFailedLogin(reason, why)).orElse(why));
+                case Formed.Unavailable(String why) ->
+                    unavailable(
+                            known.isPresent(),
+                            connection
+                                    .login()
+                                    .reason()
+                                    .map(reason -> JoinMessages.afterFailedLogin(reason, why))
+                                    .orElse(why));
             }
         }
         return Optional.empty();
@@ -95,7 +102,8 @@ final class LogDiscovery {
             case FORMER_MEMBERS -> awaitFormerSessions(connection, detail);
             case OTHER_LOG -> {
                 if (tables.newLog().isPresent() && connection.isExternal()) {
-                    throw new StartFailure(messages.oldLogRemains(setup.cluster().id()));
+                    throw new StartFailure(
+                            messages.oldLogRemains(setup.cluster().id()));
                 }
                 // The ensemble may need the server of a peer, so a peer stays, and serves nothing.
                 if (!(setup.config().zookeeper() instanceof ZooKeeperSettings.Embedded embedded)

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -139,7 +138,8 @@ final class QuorumGate implements QuorumCheck {
     private static boolean suffice(HistoryReport self, List<HistoryReport> answers, int leader) {
         if (self.chain().isEmpty()) {
             return self.voters().ids().size() == 1
-                    || answers.stream().anyMatch(answer -> Estrangement.between(self, answer).isEmpty());
+                    || answers.stream().anyMatch(answer -> Estrangement.between(self, answer)
+                            .isEmpty());
         }
         return includesLeader(self, answers, leader) && HistoryRule.confirmsQuorum(self, answers);
     }

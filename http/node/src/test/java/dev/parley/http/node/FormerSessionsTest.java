@@ -23,8 +23,12 @@ final class FormerSessionsTest {
     @Test
     void aSilentMemberIsRunningOnlyIfItOutlivesTheLongestSession() {
         assertEquals(Optional.empty(), unreachable.running(List.of(FIRST, SECOND), 0));
-        assertEquals(Optional.empty(), unreachable.running(List.of(SECOND), Duration.ofSeconds(62).toNanos()));
-        assertEquals(Optional.of(SECOND), unreachable.running(List.of(SECOND), Duration.ofSeconds(70).toNanos()));
+        assertEquals(
+                Optional.empty(),
+                unreachable.running(List.of(SECOND), Duration.ofSeconds(62).toNanos()));
+        assertEquals(
+                Optional.of(SECOND),
+                unreachable.running(List.of(SECOND), Duration.ofSeconds(70).toNanos()));
     }
 
     @Test

@@ -19,13 +19,16 @@ import picocli.CommandLine.Parameters;
 /** {@code parley drop-log}: connects to an external ZooKeeper with a node's settings, and deletes a cluster there. */
 @Command(
         name = "drop-log",
-        description = "Deletes a stopped cluster's log from an external ZooKeeper. The command also deletes the"
-                + " cluster's other znodes. It takes the settings of a node, of which it needs zookeeper.connect, the"
-                + " cluster secret, and any login and certificates. It refuses while a node of the cluster has a session.")
+        description =
+                "Deletes a stopped cluster's log from an external ZooKeeper. The command also deletes the"
+                        + " cluster's other znodes. It takes the settings of a node, of which it needs zookeeper.connect, the"
+                        + " cluster secret, and any login and certificates. It refuses while a node of the cluster has a session.")
 public final class DropLogCommand extends BaseCommand implements Runnable {
     private final SettingFlags flags = new SettingFlags();
 
-    @Parameters(paramLabel = "<cluster>", description = "The id of the cluster to delete. A cluster without a cluster.id is called parley.")
+    @Parameters(
+            paramLabel = "<cluster>",
+            description = "The id of the cluster to delete. A cluster without a cluster.id is called parley.")
     private String cluster = "";
 
     @Mixin
@@ -43,8 +46,8 @@ public final class DropLogCommand extends BaseCommand implements Runnable {
     @Override
     public void run() {
         flags.warnOfSecrets(terminal.err());
-        NodeConfig config =
-                NodeConfig.from(flags.sources(Map.of(), terminal.environment()).flag(Setting.CLUSTER_ID.key(), cluster));
+        NodeConfig config = NodeConfig.from(
+                flags.sources(Map.of(), terminal.environment()).flag(Setting.CLUSTER_ID.key(), cluster));
         if (config.clusterId().isEmpty()) {
             throw usageError("the cluster's id must not be empty");
         }

@@ -180,7 +180,8 @@ public final class HistoryRule {
     private boolean isStranded(HistoryReport node) {
         return node.phase() == Phase.STARTING
                 && node.voters().votes()
-                && !node.voters().isMajority(others.stream().filter(peer -> peer.log().equals(node.log())));
+                && !node.voters()
+                        .isMajority(others.stream().filter(peer -> peer.log().equals(node.log())));
     }
 
     private boolean sharesLog(HistoryReport other) {

@@ -58,8 +58,7 @@ public final class StrangerRule {
                 .toList();
         if (!serverUrls.containsKey(leader)) {
             // The server has learned of this leader from the voters that it knows, so they have to vouch for it.
-            boolean isVouchedFor =
-                    !claimants.isEmpty() || !estranged.keySet().containsAll(serverUrls.values());
+            boolean isVouchedFor = !claimants.isEmpty() || !estranged.keySet().containsAll(serverUrls.values());
             return isVouchedFor ? Optional.empty() : strangeVoters().stream().findFirst();
         }
         // A leader that was left out of a change of the secret rejects the new one, but still proves itself with the
