@@ -9,9 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 
 /** A node as its operator handles it in {@link SlipsTest}: by settings, starts and commands. */
@@ -20,14 +20,14 @@ final class DrillNode {
     private final int number;
     private final Map<String, String> intended;
     private final Map<String, String> settings;
-    private final List<String> acknowledged;
+    private final IntSupplier acknowledged;
     private Optional<String> refusal = Optional.empty();
 
     /**
      * @param intended the settings without any slip
-     * @param acknowledged the keys that the node must have whenever it serves
+     * @param acknowledged the number of writes that the node must have whenever it serves
      */
-    DrillNode(TestCluster cluster, int number, Map<String, String> intended, List<String> acknowledged) {
+    DrillNode(TestCluster cluster, int number, Map<String, String> intended, IntSupplier acknowledged) {
         this.cluster = cluster;
         this.number = number;
         this.intended = Map.copyOf(intended);
@@ -140,7 +140,7 @@ final class DrillNode {
         return cluster.port(number);
     }
 
-    List<String> acknowledged() {
-        return List.copyOf(acknowledged);
+    int acknowledged() {
+        return acknowledged.getAsInt();
     }
 }

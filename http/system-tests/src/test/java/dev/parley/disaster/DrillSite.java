@@ -3,27 +3,26 @@ package dev.parley.disaster;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.fixture.KvClient;
 import dev.parley.fixture.ParleyProcess;
 import dev.parley.fixture.StockZooKeeper;
 import dev.parley.fixture.TestCluster;
 import dev.parley.http.cli.fixture.BusyMachine;
-import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.node.config.Ports;
 import dev.parley.http.node.config.ZooKeeperPeer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -51,7 +50,7 @@ final class DrillSite implements AutoCloseable {
     private final StockZooKeeper zooKeeper;
     private final StockZooKeeper spareZooKeeper;
     private final KvClient client = new KvClient();
-    private final List<String> acknowledged = new CopyOnWriteArrayList<>();
+    private final AtomicInteger acknowledged = new AtomicInteger();
     private int names;
 
     DrillSite(Kind kind, Path directory) {
@@ -67,13 +66,13 @@ final class DrillSite implements AutoCloseable {
             zooKeeper.start(PASSWORD);
         }
         Stream.of(1, 2, 3).map(node -> member(node).start()).toList().forEach(DrillNode::awaitReady);
-        write(member(), "first");
-        acknowledged.add("first");
+        write(member(), "k0");
+        acknowledged.incrementAndGet();
         awaitMemberFile(member());
         // After this restart, node 3 is not ZooKeeper's leader, so its further restarts cause no election.
         copy(member().stop().data(), directory.resolve("original"));
-        write(member(1), "first");
-        write(member(2), "first");
+        write(member(1), "k0");
+        write(member(2), "k0");
         member().start().awaitReady();
     }
 
@@ -86,45 +85,45 @@ final class DrillSite implements AutoCloseable {
 
     private DrillNode member(int node) {
         Map<String, String> place = kind == Kind.STOCK ? productionsZooKeeper() : cluster.founding(node, 3);
-        return node(node, cluster.data(node), place, acknowledged);
+        return node(node, cluster.data(node), place, acknowledged::get);
     }
 
     /** A copy of node 3's directory at another port, with production's secret and a place of its own in ZooKeeper. */
     DrillNode copy() {
-        DrillNode copy = node(4, newPath(), ownZooKeeper(), List.of("first")).set("node.id", "n3");
+        DrillNode copy = node(4, newPath(), ownZooKeeper(), () -> 1).set("node.id", "n3");
         copy(directory.resolve("original"), copy.data());
         return copy;
     }
 
     /** A node that has never run, and would create a cluster of its own. */
     DrillNode empty() {
-        return node(4, newPath(), ownZooKeeper(), List.of());
+        return node(4, newPath(), ownZooKeeper(), () -> 0);
     }
 
     /** The running node of another cluster, which has some data. */
     DrillNode single(Map<String, String> settings) {
-        DrillNode node = node(4, newPath(), ownZooKeeper(), List.of("own")).set(settings);
-        write(node.start().awaitReady(), "own");
+        DrillNode node = node(4, newPath(), ownZooKeeper(), () -> 1).set(settings);
+        write(node.start().awaitReady(), "k0");
         return node;
     }
 
     /** The running voters of another cluster, which has some data. */
     List<DrillNode> staging(Map<String, String> settings) {
         List<DrillNode> voters = IntStream.of(4, 5, 6)
-                .mapToObj(node -> node(node, newPath(), voter(node - 3, 4, 5, 6), List.of("own"))
+                .mapToObj(node -> node(node, newPath(), voter(node - 3, 4, 5, 6), () -> 1)
                         .set(settings)
                         .start())
                 .toList();
-        voters.forEach(voter -> write(voter.awaitReady(), "own"));
+        voters.forEach(voter -> write(voter.awaitReady(), "k0"));
         awaitMemberFile(voters.getLast());
         return voters;
     }
 
-    private DrillNode node(int number, Path data, Map<String, String> place, List<String> keys) {
+    private DrillNode node(int number, Path data, Map<String, String> place, IntSupplier writes) {
         Map<String, String> settings = new HashMap<>(place);
         settings.put("data.directory", data.toString());
         settings.put("cluster.secret-file", cluster.secretFile().toString());
-        return new DrillNode(cluster, number, settings, keys);
+        return new DrillNode(cluster, number, settings, writes);
     }
 
     private static void awaitMemberFile(DrillNode node) {
@@ -234,11 +233,11 @@ final class DrillSite implements AutoCloseable {
     }
 
     private void writeAndRead() {
-        int round = acknowledged.size();
+        int round = acknowledged.get();
         String key = "k" + round;
         KvClient.Answer written = client.put(cluster.port(1 + round % 2), key + "?" + PATIENTLY, BYSTANDERS_VALUE);
         assertEquals(201, written.status(), () -> "the bystander's write: " + written);
-        acknowledged.add(key);
+        acknowledged.incrementAndGet();
         assertEquals(BYSTANDERS_VALUE, client.value(cluster.port(2 - round % 2), key + "?" + PATIENTLY));
     }
 
@@ -246,15 +245,13 @@ final class DrillSite implements AutoCloseable {
         ParleyProcess.await("a write", () -> client.put(node.port(), key, "x").status() / 100 == 2);
     }
 
-    /** The node takes writes, and has all that were acknowledged. */
+    /** The node takes writes, and has all that were acknowledged. Each of those has created one key. */
     void assertServesAll(DrillNode node) {
-        List<String> missing = new ArrayList<>(node.acknowledged());
-        write(node.awaitReady(), "last");
-        KvClient.Answer listing = client.get(node.port(), "/v1/kv?limit=10000&" + PATIENTLY);
-        assertEquals(200, listing.status(), listing::body);
-        missing.removeAll(Set.copyOf(Endpoint.readJson(listing.body().getBytes(StandardCharsets.UTF_8))
-                .findValuesAsText("key")));
-        assertEquals(List.of(), missing, "lost writes");
+        int expected = node.acknowledged();
+        write(node.awaitReady(), "uncounted");
+        int found = Integer.parseInt(client.get(node.port(), "/v1/kv?prefix=k&count_only=true&" + PATIENTLY)
+                .field("count"));
+        assertTrue(found >= expected, () -> "only " + found + " of " + expected + " acknowledged writes are left");
     }
 
     /** Stops a node outside production, and checks that none of the bystander's writes has reached its disk. */

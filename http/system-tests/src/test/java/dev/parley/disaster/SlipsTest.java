@@ -69,7 +69,7 @@ final class SlipsTest {
                             return site.empty().set(site.inSpareZooKeeper());
                         },
                         "ZooKeeper did not accept this node's credentials",
-                        "keeps trying",
+                        "will be repeated",
                         (site, node) -> site.spareZooKeeper().start(DrillSite.PASSWORD)),
                 new Slip(
                         STOCK,
@@ -95,7 +95,7 @@ final class SlipsTest {
                         .recover()
                         .set(site.productionsZooKeeper())),
                 stray("its own id", "staging", TestCluster.SECRET, "belongs to the cluster parley"),
-                stray("production's id and secret", "parley", TestCluster.SECRET, "another cluster with the same id"),
+                stray("production's id and secret", "parley", TestCluster.SECRET, "separate clusters with the same id"),
                 wrong(
                         STOCK,
                         "zookeeper.connect",

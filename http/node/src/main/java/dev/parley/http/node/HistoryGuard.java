@@ -128,7 +128,7 @@ final class HistoryGuard implements InternalApi.HistoryExchange, QuorumGate.Host
         var unused = stopped.thenAccept(detail -> replica.stopServing(PROBLEM, detail));
     }
 
-    /** @throws StartFailure if a former member has appeared while this recovered node was waiting for ZooKeeper */
+    /** @throws StartFailure if a former member has appeared while this recovered node was waiting for an external ZooKeeper */
     void requireNoFormerMember() {
         judge(Intent.START).filter(found -> found.cause() == Cause.FOREIGN_LOG).ifPresent(objection -> {
             throw new StartFailure(explain(objection));

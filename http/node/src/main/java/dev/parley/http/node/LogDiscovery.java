@@ -83,7 +83,7 @@ final class LogDiscovery {
                     runtime.environment().ids());
         }
         UnfoundedLog log = tables.newLog().get();
-        if (log.replaces()) {
+        if (log.replaces() && connection.isExternal()) {
             tables.history().requireNoFormerMember();
         }
         Supplier<Formed> founding = () -> log.form(

@@ -12,6 +12,10 @@ import java.util.stream.Collectors;
 /** Describes conflicts between histories, with the commands that save one side's writes and keep the other side. */
 public final class HistoryCheck {
 
+    private static final String SEPARATE_CLUSTERS =
+            "these may be separate clusters with the same id and secret; if so, only"
+                    + " correct zookeeper.embedded.peers on the node that lists the other cluster\n";
+
     private HistoryCheck() {}
 
     /** @param status the answer of {@code /v1/status} */
@@ -74,7 +78,8 @@ public final class HistoryCheck {
         return Diagnosis.error(
                 "two histories conflict after revision " + common + ": " + first.holdings(common) + ", and "
                         + second.holdings(common),
-                steps(common, first, second) + "\n" + steps(common, second, first));
+                (common == 0 ? SEPARATE_CLUSTERS : "") + steps(common, first, second) + "\n"
+                        + steps(common, second, first));
     }
 
     private static String steps(long common, Side kept, Side dropped) {

@@ -176,10 +176,10 @@ public final class HistoryRule {
                 && others.stream().noneMatch(peer -> sharesLog(peer) && hasJoined(peer));
     }
 
-    /** A voter that was restarted after the loss of its majority has never served, and cannot begin to. */
+    /** A server that was restarted after the loss of its majority cannot serve again. */
     private boolean isStranded(HistoryReport node) {
         return node.phase() == Phase.STARTING
-                && node.voters().votes()
+                && node.voters().self() != 0
                 && !node.voters()
                         .isMajority(others.stream().filter(peer -> peer.log().equals(node.log())));
     }
