@@ -185,7 +185,7 @@ final class SlipsTest {
                         "two nodes have one port",
                         site -> site.empty()
                                 .set("http.port", Integer.toString(site.member().port())),
-                        "in use",
+                        "is taken",
                         "--port"),
                 wrong(
                         EMBEDDED,
