@@ -57,9 +57,8 @@ final class ChatSurvivalTest {
         fill(cluster.data(1).resolve("gossip/chat"));
         cluster.startFounders(NODES);
         cluster.running().forEach(this::awaitHealthy);
-        // The old messages are on one disk at first, and the other founders can be healthy before n1 registers.
-        ParleyProcess.await("first copies", () -> cluster.running().stream()
-                .allMatch(node -> countAt(node) == acknowledged.size()));
+        cluster.running().forEach(node -> assertEquals(acknowledged.size(), countAt(node), "at the founder n" + node));
+
         var poster = CompletableFuture.runAsync(this::post, Thread.ofPlatform()::start);
 
         for (int node = 1; node <= NODES; node++) {

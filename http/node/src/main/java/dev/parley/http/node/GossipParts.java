@@ -23,7 +23,9 @@ import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.StoreFailure;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 
 /** What goes on without ZooKeeper: the links to the other nodes, and what uses them. Begins before the node has joined. */
 final class GossipParts implements AutoCloseable {
@@ -50,6 +52,7 @@ final class GossipParts implements AutoCloseable {
             Path directory,
             EnforcementMark mark,
             Replica replica,
+            Predicate<Set<String>> hasEveryPeer,
             NodeReports reports,
             ConnectionFailures failures,
             LoopSupervisor parts,
@@ -64,7 +67,7 @@ final class GossipParts implements AutoCloseable {
                 ambient.nanos(),
                 ambient.epochMillis(),
                 parts.part("channels"));
-        var members = new MemberWatch(new MemberFile(directory), replica, mesh::members);
+        var members = new MemberWatch(new MemberFile(directory), replica, mesh::members, hasEveryPeer, ambient.nanos());
         var chat = openChat(mesh, members, directory.resolve("chat"), ambient);
         groups.join("chat_servers", self.node(), Bytes.EMPTY);
         mesh.register(NodeReports.SERVICE, reports);

@@ -14,8 +14,13 @@ import dev.parley.store.view.Members;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,18 +29,32 @@ final class MemberWatch implements ClusterKnowledge, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MemberWatch.class);
     private static final Duration LOOK_EVERY = Duration.ofMillis(500);
 
+    /** A founder that is down must not block the start of the others. */
+    static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(10);
+
     private final MemberFile file;
     private final Replica replica;
     private final Consumer<List<PeerAddress>> told;
+    private final Predicate<Set<String>> hasEveryPeer;
+    private final LongSupplier nanos;
     private final StopSignal pause = new StopSignal();
     private List<PeerAddress> known;
     private List<PeerAddress> saved;
     private volatile boolean knowsMembers;
     private volatile boolean hasLastingFormats;
+    private OptionalLong readySinceNanos = OptionalLong.empty();
     private Position readAt = Position.START;
     private List<PeerAddress> read = List.of();
 
-    MemberWatch(MemberFile file, Replica replica, Consumer<List<PeerAddress>> told) {
+    /** @param hasEveryPeer whether these members include all other nodes that are about to register */
+    MemberWatch(
+            MemberFile file,
+            Replica replica,
+            Consumer<List<PeerAddress>> told,
+            Predicate<Set<String>> hasEveryPeer,
+            LongSupplier nanos) {
+        this.hasEveryPeer = hasEveryPeer;
+        this.nanos = nanos;
         this.file = file;
         this.replica = replica;
         this.told = told;
@@ -81,15 +100,19 @@ final class MemberWatch implements ClusterKnowledge, AutoCloseable {
         } while (pause.of(LOOK_EVERY));
     }
 
-    /** Returns the members, unless the node still replays the log for the first time, and may have seen only some of them. */
+    /** Returns the members, unless the list may be partial because the log is being replayed or the founders are still registering. */
     private synchronized Optional<List<PeerAddress>> refresh() {
         boolean isCurrent = replica.status().ready();
         registered().filter(now -> !now.equals(known)).ifPresent(now -> {
             known = now;
             told.accept(now);
         });
-        if (isCurrent) {
-            knowsMembers = true;
+        if (isCurrent && !knowsMembers) {
+            long now = nanos.getAsLong();
+            readySinceNanos = OptionalLong.of(readySinceNanos.orElse(now));
+            knowsMembers =
+                    hasEveryPeer.test(known.stream().map(PeerAddress::node).collect(Collectors.toSet()))
+                            || now - readySinceNanos.getAsLong() >= REGISTRATION_TIMEOUT.toNanos();
         }
         return knowsMembers ? Optional.of(known) : Optional.empty();
     }

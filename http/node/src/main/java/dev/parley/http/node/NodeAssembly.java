@@ -44,9 +44,11 @@ import dev.parley.store.disk.FileKind;
 import dev.parley.store.view.Access;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -145,17 +147,18 @@ final class NodeAssembly {
         if (config.initialAdminToken().isPresent() && identity.knownLog().isEmpty()) {
             mark.set(true); // Chat, channels and groups are served before the node has a state.
         }
+        var progress = new JoinProgress(config.storage().logBytesMax());
         var gossip = runtime.own(GossipParts.open(
                 cluster,
                 self,
                 directory.gossip(),
                 mark,
                 runtime.replica(),
+                members -> hasEveryPeer(members, id, progress),
                 board.reports(),
                 runtime.failures(),
                 runtime.loops(),
                 environment));
-        var progress = new JoinProgress(config.storage().logBytesMax());
         var server = new NodeServer(setup, runtime.faults());
         var storeFiles = new StoreFiles(config.dataDirectory(), environment.nanos());
         storeFiles.whenOpen(view -> {
@@ -311,6 +314,16 @@ final class NodeAssembly {
         };
         var watch = new CertificateWatch(tls, events, use, environment.epochMillis());
         runtime.loops().part("certificates").execute(() -> watch.run(runtime.stop()));
+    }
+
+    /** A node registers shortly after it has begun to serve, so a session or a place among the peers announces a member. */
+    private boolean hasEveryPeer(Set<String> members, String self, JoinProgress progress) {
+        Set<String> known = new HashSet<>(members);
+        known.add(self);
+        int peers = config.zookeeper() instanceof ZooKeeperSettings.Embedded embedded
+                ? embedded.others().size()
+                : 0;
+        return known.size() > peers && known.containsAll(progress.presence().alive());
     }
 
     private NodeMonitor monitor(

@@ -177,6 +177,8 @@ final class RightsMatrixTest {
     private List<String> withoutRevision() {
         return WITHOUT_REVISION.stream()
                 .map(path -> matrix.done("root", "GET " + path).body())
+                // The position of a room becomes compact once its messages have settled.
+                .map(body -> body.replaceAll("\"position\":\"[^\"]*\"", ""))
                 .toList();
     }
 
