@@ -144,7 +144,7 @@ public final class ChatHeapBench {
             pause();
         }
         var address = new JMXServiceURL(VirtualMachine.attach(Long.toString(process.pid())).startLocalManagementAgent());
-        return JMXConnectorFactory.connect(address).getMBeanServerConnection();
+        return JMXConnectorFactory.connect(address, Map.of("jmx.remote.x.client.connection.check.period", 0L)).getMBeanServerConnection();
     }
 
     private Process start(String name, String heap, List<String> arguments) throws IOException {
