@@ -14,6 +14,7 @@ import dev.parley.consistency.cluster.Polling;
 import dev.parley.consistency.cluster.Restoration;
 import dev.parley.consistency.history.HistoryEvent;
 import dev.parley.consistency.json.Json;
+import dev.parley.consistency.maintenance.NodeInspection;
 import dev.parley.consistency.run.Plan;
 import dev.parley.consistency.run.Recorder;
 import dev.parley.consistency.run.RoundsOutcome;
@@ -242,12 +243,7 @@ public final class AgingRun {
     }
 
     private void inspectLog(Machine node) {
-        attempt(
-                "log",
-                () -> BrokenByAge.requireEqual(
-                        "the errors of " + node.name(),
-                        List.of(),
-                        node.searchLog("level=ERROR").stream().limit(3).toList()));
+        findings.addAll(NodeInspection.loggedErrors(List.of(node)));
     }
 
     private void backUpAndRestore(TestBed bed) {

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Checks what an operator would see and no client feels yet: errors in the logs, the findings of {@code doctor}, and leaks. */
-final class NodeInspection {
+public final class NodeInspection {
     /** Only a sample after a full collection shows the live heap, and {@link ResourceTrend} needs one in each third of a run. */
     private static final int SAMPLES_PER_COLLECTION = ResourceTrend.SAMPLES_MIN / 3;
 
@@ -84,7 +84,7 @@ final class NodeInspection {
         }
     }
 
-    static List<Finding> loggedErrors(List<Machine> nodes) {
+    public static List<Finding> loggedErrors(List<Machine> nodes) {
         return nodes.stream()
                 .flatMap(node -> node.searchLog("level=ERROR").stream()
                         .filter(line -> HARMLESS_ERRORS.stream().noneMatch(line::contains))
