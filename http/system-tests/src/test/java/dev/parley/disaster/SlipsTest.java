@@ -259,7 +259,7 @@ final class SlipsTest {
     }
 
     @ParameterizedTest
-    @MethodSource("gravest")
+    @MethodSource({"gravest", "dev.parley.disaster.DiagnosedSlips#closedPorts"})
     void aSlipIsHarmlessAndItsRemedyWorks(Slip row) throws IOException {
         boolean isIntact = false;
         try {
@@ -275,7 +275,7 @@ final class SlipsTest {
 
     @Tag("exhaustive")
     @ParameterizedTest
-    @MethodSource({"copiesAndStrangers", "wrongSettings", "losses"})
+    @MethodSource({"copiesAndStrangers", "wrongSettings", "losses", "dev.parley.disaster.DiagnosedSlips#others"})
     void soAreTheOtherSlips(Slip row) throws IOException {
         aSlipIsHarmlessAndItsRemedyWorks(row);
     }
