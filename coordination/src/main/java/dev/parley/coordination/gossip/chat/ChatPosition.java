@@ -13,6 +13,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 
 /** Where somebody goes on reading a room. */
 public sealed interface ChatPosition {
@@ -35,6 +36,12 @@ public sealed interface ChatPosition {
                 read.writeTo(out);
             } else {
                 read.listed().writeTo(out);
+            }
+            // Released nodes ignore the checksum. The position before all messages is a constant, which clients may
+            // know.
+            if (read.isCompact() || read.count() > 0) {
+                byte[] content = out.toBytes().toArray();
+                out.i32(checksum(content, content.length));
             }
             return (read.isCompact() ? "q" : "p")
                     + Base64.getUrlEncoder()
@@ -69,10 +76,14 @@ public sealed interface ChatPosition {
                 byte[] content = Base64.getUrlDecoder().decode(text.substring(1));
                 var in = new BinaryReader(Bytes.wrap(content));
                 ReadPosition read = text.startsWith("q") ? ReadPosition.read(in) : ReadPosition.of(Coverage.read(in));
+                // Positions of released nodes have no checksum. A damaged position could silently skip messages.
+                boolean isIntact = in.isAtEnd()
+                        ? !read.isCompact()
+                        : in.i32() == checksum(content, content.length - Integer.BYTES);
                 boolean namesNodes = Stream.concat(
                                 Stream.of(read.upTo().author()), read.listed().numbers().keySet().stream())
                         .allMatch(author -> author.node().length() <= ID_CHARS_MAX);
-                return namesNodes ? Optional.of(new Seen(read)) : Optional.empty();
+                return isIntact && namesNodes ? Optional.of(new Seen(read)) : Optional.empty();
             } catch (IllegalArgumentException | Malformed broken) {
                 return Optional.empty();
             }
@@ -83,6 +94,12 @@ public sealed interface ChatPosition {
     /** What stands before {@code <stamp>-<node>}, of whichever incarnation; empty when that is no id. */
     static Optional<Chat.Reading> before(String text) {
         return id(text, Long.MIN_VALUE).map(Chat.Reading.Before::new);
+    }
+
+    private static int checksum(byte[] content, int length) {
+        var crc = new CRC32C();
+        crc.update(content, 0, length);
+        return (int) crc.getValue();
     }
 
     private static Optional<ChatId> id(String text, long incarnation) {

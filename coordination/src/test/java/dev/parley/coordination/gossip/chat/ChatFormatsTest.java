@@ -44,6 +44,15 @@ class ChatFormatsTest {
     }
 
     @Test
+    void aReleasedPositionStaysValidAndOnlyGainsAChecksum() {
+        String released = "pAAAAAQACbjECAbe6pmGPQQAAAAEAAAAAAAAAAQAAAAAAAAAB";
+        String current = ChatPosition.parse(released).orElseThrow().text();
+
+        assertEquals(released, current.substring(0, released.length()));
+        assertEquals(Optional.empty(), ChatPosition.parse(current.replace("AAAAAAAB", "AAAAAAA9")));
+    }
+
+    @Test
     void aPositionIsReadBackFromItsText() {
         ChatPosition.Seen seen = new ChatPosition.Seen(ReadPosition.of(coverage()));
         assertEquals(Optional.of(seen), ChatPosition.parse(seen.text()));

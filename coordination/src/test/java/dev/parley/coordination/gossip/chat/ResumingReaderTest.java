@@ -12,6 +12,7 @@ import dev.parley.store.chat.Erasure;
 import dev.parley.store.chat.RoomRetention;
 import dev.parley.store.chat.RoomState;
 import dev.parley.store.memory.MemoryAccount;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.LongStream;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -257,7 +259,7 @@ final class ResumingReaderTest {
     }
 
     @Test
-    void aDamagedPositionIsRefusedOrAnswered() {
+    void aDamagedPositionIsRefusedAndAnInventedOneIsRefusedOrAnswered() {
         var copy = new Copy("r");
         for (int stamp = 1; stamp <= 9; stamp++) {
             copy.post(stamp, stamp, 1);
@@ -270,6 +272,12 @@ final class ResumingReaderTest {
             byte[] bytes = Base64.getUrlDecoder().decode(copy.end().substring(1));
             random.ints(3, 0, bytes.length).forEach(at -> bytes[at] = (byte) random.nextInt());
             String text = "q" + Base64.getUrlEncoder().encodeToString(bytes);
+            assertEquals(Optional.empty(), ChatPosition.parse(text));
+
+            var crc = new CRC32C();
+            crc.update(bytes, 0, bytes.length - 4);
+            ByteBuffer.wrap(bytes).putInt(bytes.length - 4, (int) crc.getValue());
+            text = "q" + Base64.getUrlEncoder().encodeToString(bytes);
             parsed.add(ChatPosition.parse(text).isPresent());
             if (ChatPosition.parse(text).isPresent()) {
                 assertTrue(copy.after(text, 3).messages().size() <= 3);
