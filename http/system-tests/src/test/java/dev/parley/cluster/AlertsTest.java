@@ -10,6 +10,7 @@ import dev.parley.fixture.ParleyProcess;
 import dev.parley.fixture.TestCluster;
 import dev.parley.http.TestPorts;
 import dev.parley.http.cli.fixture.CommandRun;
+import dev.parley.http.node.config.Ports;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -17,11 +18,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.server.quorum.QuorumPeer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -138,6 +143,93 @@ final class AlertsTest {
             client.send(port, "POST", "/v1/channels/c" + i + "/messages", "{\"data\":1}");
         }
         awaitFiring(server, "ParleyJobFailing", "ParleyProcessUnhealthy", "ParleyLimitNear");
+    }
+
+    @Test
+    void aSlowAndThenStalledDiskRaisesAlerts() throws IOException {
+        Path home = directory.toRealPath();
+        Path source =
+                Path.of("../../consistency-tests/src/main/resources/dev/parley/consistency/cluster/disk-delays.c");
+        ParleyProcess.startOther(
+                        home,
+                        "cc",
+                        "-shared",
+                        "-fPIC",
+                        "-o",
+                        "delays.so",
+                        source.toAbsolutePath().toString())
+                .output();
+        int port = TestPorts.free(1);
+        Map<String, String> preload = Map.of("LD_PRELOAD", home + "/delays.so", "DISK_DELAYS", home.toString());
+        programs.add(ParleyProcess.start(home, preload, "node", "--port=" + port, "--data=data", "--audit.level=all"));
+        programs.getFirst().awaitLine(line -> line.startsWith("ready "));
+        int server = prometheus("3s", immediateRules(), List.of(port));
+        await("a first scrape", () -> query(server, "up == 1").contains("\"value\""));
+
+        Files.writeString(home.resolve("rule"), "700 2 0 " + home + "/data/zookeeper/");
+        put(port, "/v1/kv/slow", "");
+        awaitFiring(server, "ParleyDiskSlow");
+
+        Files.writeString(home.resolve("rule"), "-1 3 0 " + home + "/data/audit/");
+        await("a full queue of the audit log", () -> {
+            IntStream.range(0, 500)
+                    .forEach(i -> client.get(port, "/v1/kv/" + "k".repeat(1_000) + "?consistency=stale"));
+            return !client.get(port, "/metrics").body().contains("parley_audit_dropped_total 0");
+        });
+        awaitFiring(server, "ParleyAuditIncomplete");
+
+        Files.writeString(home.resolve("rule"), "-1 3 0 " + home + "/data/");
+        client.send(port, "PUT", "/v1/kv/stalled?timeout=1s", "");
+        awaitFiring(server, "ParleyDiskStalled", "ParleyFilesBlocked");
+    }
+
+    @Test
+    void divergentDataRaisesAlerts() throws Exception {
+        try (var cluster = TestCluster.withRoomFor(3, directory)) {
+            cluster.startFounders(3);
+            int server = prometheus(
+                    "3s",
+                    immediateRules(),
+                    Stream.of(1, 2, 3).map(cluster::port).toList());
+            awaitScrapes(server, 1, () -> {});
+
+            // A znode that only one server has stands for corrupt memory.
+            zooKeeperFollowerOf(cluster)
+                    .getActiveServer()
+                    .getZKDatabase()
+                    .getDataTree()
+                    .createNode("/stray", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, 0, -1, 1, 1);
+            put(cluster.port(1), "/v1/kv/common", "");
+            awaitFiring(server, "ParleyZooKeeperDataDiffers");
+
+            cluster.stopAll();
+            ParleyProcess.startOther(directory, "cp", "-a", "n2", "earlier").output();
+            writeWithOnly(cluster, 1, 2);
+            cluster.stopAll();
+            Files.move(cluster.data(2), directory.resolve("later"));
+            Files.move(directory.resolve("earlier"), cluster.data(2));
+            writeWithOnly(cluster, 2, 3);
+            cluster.start(1, cluster.founding(1, 3));
+            awaitFiring(server, "ParleyHistoryConflict");
+        }
+    }
+
+    private static QuorumPeer zooKeeperFollowerOf(TestCluster cluster) {
+        List<Integer> ports = Stream.of(1, 2, 3)
+                .map(node -> Ports.derivedFrom(cluster.port(node)).client())
+                .toList();
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(QuorumPeer.class::isInstance)
+                .map(QuorumPeer.class::cast)
+                .filter(peer ->
+                        ports.contains(peer.getClientPort()) && peer.getPeerState() == QuorumPeer.ServerState.FOLLOWING)
+                .findAny()
+                .orElseThrow();
+    }
+
+    private void writeWithOnly(TestCluster cluster, int first, int second) {
+        Stream.of(first, second).forEach(node -> cluster.start(node, cluster.founding(node, 3)));
+        put(cluster.port(first), "/v1/kv/side-of-n" + first, "");
     }
 
     private void put(int port, String path, String body) {
