@@ -131,6 +131,14 @@ public final class Mesh implements AutoCloseable {
         }
     }
 
+    /** Reachable peers that have no connection of their own to this node, and therefore cannot send it anything. */
+    public List<String> oneWay() {
+        return reachable().stream()
+                .filter(node -> !seats.containsKey(new Seat(node, LinkType.CONTROL)))
+                .sorted()
+                .toList();
+    }
+
     /** Peers that do not answer probes. They are members still. */
     public Set<String> suspected() {
         synchronized (detector) {

@@ -21,13 +21,24 @@ final class DiagnosedSlips {
     }
 
     static Stream<Slip> others() {
-        return Stream.of(new Slip(
-                STOCK,
-                "one node keeps a shorter history",
-                site -> site.member().set("compaction.age", "1h"),
-                "compaction.age differs between the nodes: 168h on n1, n2; 1h on n3",
-                "use the same value on all nodes",
-                (site, node) -> node.correct("compaction.age")));
+        return Stream.of(
+                new Slip(
+                        STOCK,
+                        "one node keeps a shorter history",
+                        site -> site.member().set("compaction.age", "1h"),
+                        "compaction.age differs between the nodes: 168h on n1, n2; 1h on n3",
+                        "use the same value on all nodes",
+                        (site, node) -> node.correct("compaction.age")),
+                new Slip(
+                        STOCK,
+                        "the advertised port is mistyped",
+                        site -> {
+                            DrillNode node = site.member();
+                            return node.set("http.advertise-url", "http://127.0.0.1:" + (node.port() + 1));
+                        },
+                        "n3 reaches n1 and n2, but gets no connection in return",
+                        "check this node's http.advertise-url",
+                        (site, node) -> node.correct("http.advertise-url")));
     }
 
     /** A port at which nothing listens answers like a firewall that rejects connections. */

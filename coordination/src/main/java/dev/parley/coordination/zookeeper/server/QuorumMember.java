@@ -285,7 +285,7 @@ final class QuorumMember implements Server {
 
     private static Properties properties(EmbeddedConfig config) {
         Properties properties = new Properties();
-        properties.setProperty("dataDir", config.dataDir().toString());
+        properties.setProperty("dataDir", config.dataDir().toAbsolutePath().toString());
         String clientPort = config.isSecure() ? "secureClientPort" : "clientPort";
         properties.setProperty(clientPort + "Address", config.clientHost());
         properties.setProperty(clientPort, Integer.toString(config.clientPort()));

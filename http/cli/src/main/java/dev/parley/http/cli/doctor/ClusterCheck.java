@@ -52,11 +52,12 @@ public final class ClusterCheck {
                             + " see below for missing members, and check the disks of the others"));
         }
         if (disk.isObject()) {
-            findings.add(Diagnosis.error(
-                    node + " refuses writes: " + mebibytes(disk.path("free_bytes")) + " are free in "
-                            + disk.path("directory").asText() + ", but storage.reserve requires "
-                            + mebibytes(disk.path("reserve_bytes")),
-                    "free some disk space; the node then accepts writes again automatically"));
+            findings.add(
+                    Diagnosis.error(
+                            node + " refuses writes: " + mebibytes(disk.path("free_bytes")) + " are free in "
+                                    + disk.path("directory").asText() + ", but storage.reserve requires "
+                                    + mebibytes(disk.path("reserve_bytes")),
+                            "free some disk space; the node then accepts writes again automatically. If the disk has enough room, lower storage.reserve"));
         }
     }
 

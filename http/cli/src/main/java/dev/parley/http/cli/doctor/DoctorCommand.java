@@ -94,8 +94,8 @@ public final class DoctorCommand extends AskingCommand implements IExitCodeGener
                         : PeerEvidence.of(status, diagnosis);
         List<Diagnosis> findings = new ArrayList<>(ClusterCheck.of(
                 ready, status, answer("/v1/members?all=true&consistency=stale"), answer("/v1/access"), evidence));
-        // The harmless causes of an outage come before any advice that can lose data.
-        findings.addAll(isReady ? findings.size() : 0, NodeFindingsCheck.of(diagnosis, this::answer));
+        // The harmless causes of an outage come before any advice that replaces a node or can lose data.
+        findings.addAll(0, NodeFindingsCheck.of(diagnosis, this::answer));
         findings.addAll(IncidentCheck.of(status, answer("/v1/system"), answer("/v1/events?category=integrity")));
         findings.addAll(SecretsCheck.of(status.path("node").asText(), this::answer));
         findings.addAll(OutgoingCallCheck.of(

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.store.view.Members;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Checks the members and the voters, each of which must keep a majority. Removing, promoting and replacing a node are writes, so they are
@@ -110,6 +111,16 @@ final class MemberCheck {
         String what = "the voter " + id + " is down" + effectOnLog(id);
         if (!hasQuorum) {
             return Diagnosis.warning(what, "start it");
+        }
+        Optional<JsonNode> withSession = members.stream()
+                .filter(member -> id(member).equals(id) && state(member).equals("suspected"))
+                .findAny();
+        if (withSession.isPresent()) {
+            return Diagnosis.warning(
+                    what + ", or only unreachable: it still has a session",
+                    "start it if it has just stopped; otherwise check that the nodes can reach each other at their"
+                            + " http.advertise-url, which for " + id + " is "
+                            + withSession.get().path("url").asText());
         }
         // No two missing voters are offered the same successor.
         int turn = missingVoters.indexOf(id);

@@ -26,7 +26,7 @@ record ChatFinding(String what, String remedy) {
                 Optional.of(
                         new ChatFinding(
                                 "the chat has stopped replicating from " + peers + missing,
-                                "check the free space on this node's disk, and the logs of both sides for lines about the chat"));
+                                "check that those members can reach this node, and that its disk has free space; then see the logs of both sides"));
             case FAILED ->
                 Optional.of(new ChatFinding(
                         "the chat history is damaged or cannot be written",

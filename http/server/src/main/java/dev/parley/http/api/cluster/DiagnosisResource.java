@@ -9,12 +9,17 @@ import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import io.javalin.http.Context;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
 /** {@code /v1/diagnosis}: what {@code parley doctor} asks of every node. It needs no quorum. */
 public final class DiagnosisResource implements Resource {
+    /** Peers need a few seconds to notice a node that has started. */
+    private static final Duration CONNECTED_WITHIN = Duration.ofSeconds(15);
+
     private final NodeCheckup checkup;
     private final MemberStates node;
     private final Mesh mesh;
@@ -31,11 +36,23 @@ public final class DiagnosisResource implements Resource {
                 .get("read the node's diagnosis", this::get));
     }
 
+    private List<NodeFinding> findings() {
+        List<NodeFinding> findings = new ArrayList<>(checkup.findings());
+        List<String> oneWay = mesh.oneWay();
+        if (!oneWay.isEmpty() && node.facts().uptime().compareTo(CONNECTED_WITHIN) > 0) {
+            findings.addFirst(new NodeFinding(
+                    "unreachable",
+                    "reaches " + String.join(" and ", oneWay) + ", but gets no connection in return",
+                    "check this node's http.advertise-url and http.address, and open its port in the firewall"));
+        }
+        return findings;
+    }
+
     private Answer get(Context ctx) {
         ApiRequest.of(ctx).params(List.of());
         JsonWriter json = new JsonWriter(1 << 10);
         json.object().name("node").text(node.self()).name("findings").array();
-        for (NodeFinding finding : checkup.findings()) {
+        for (NodeFinding finding : findings()) {
             json.object().name("kind").text(finding.kind());
             json.name("what").text(finding.what());
             json.name("remedy").text(finding.remedy()).end();

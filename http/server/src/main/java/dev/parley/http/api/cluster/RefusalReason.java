@@ -12,7 +12,7 @@ public enum RefusalReason {
     NOT_READY("serves no requests", "run parley doctor with that node as its --endpoint"),
     DISK_FULL(
             "refuses writes because less than storage.reserve is free on its disk",
-            "free some disk space; the node then accepts writes again automatically"),
+            "free some disk space; the node then accepts writes again automatically. If the disk has enough room, lower storage.reserve"),
     DISK_STALLED("refuses writes because its disk has stalled", "check the node's volume"),
     LOG_FULL(
             "refuses writes because the log is full",
