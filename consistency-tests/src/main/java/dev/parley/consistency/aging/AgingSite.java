@@ -63,7 +63,14 @@ final class AgingSite implements AutoCloseable {
         if (!method.equals("GET") && !path.equals("/v1/access/tokens")) {
             all.put("Idempotency-Key", UUID.randomUUID().toString());
         }
-        Supplier<Reply> request = () -> node.send(method, path, all, body);
+        Supplier<Reply> request = () -> {
+            Reply reply = node.send(method, path, all, body);
+            // The proposal was aborted for good, and its key would only replay that.
+            if (reply.describe().endsWith("too-few-votes")) {
+                all.replace("Idempotency-Key", UUID.randomUUID().toString());
+            }
+            return reply;
+        };
         return Polling.find(() -> Optional.of(request.get()).filter(AgingSite::isFinal), TIMEOUT)
                 .orElseGet(request);
     }
