@@ -71,8 +71,12 @@ final class JoinProgress {
         return connection;
     }
 
+    /** A server that requires a login accepts each connection for a moment, so after a failed login only joining proves a connection. */
     boolean isConnected() {
-        return connection.filter(EnsembleConnection::isConnected).isPresent();
+        return connection
+                .filter(EnsembleConnection::isConnected)
+                .filter(open -> waitsFor.isEmpty() || open.login().reason().isEmpty())
+                .isPresent();
     }
 
     /** How long this node may be silent before the others consider it gone. */
