@@ -35,7 +35,8 @@ final class ReadinessCheck {
                         case PEER_IS_BLOCKED -> "fix the failed connections that are listed above";
                         case ANOTHER_NODE_SERVES ->
                             "another node has a quorum, so use that node for now; check that this node and the"
-                                    + " ZooKeeper servers can reach each other's ports";
+                                    + " ZooKeeper servers can reach each other's ports, at the addresses in"
+                                    + " zookeeper.connect or zookeeper.embedded.peers";
                     });
         }
         if (!waitingFor.isEmpty()) {
