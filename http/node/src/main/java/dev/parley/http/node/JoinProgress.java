@@ -5,6 +5,7 @@ import dev.parley.http.api.cluster.NodeFacts.Rebuild;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,8 +26,11 @@ final class JoinProgress {
     private volatile OptionalInt entryBytesMax = OptionalInt.empty();
     private String lastWarning = ""; // used by the joining thread only
 
+    private final BooleanSupplier serves;
+
     /** @param logBytesMax the configured limit, which ZooKeeper's quota may lower later */
-    JoinProgress(long logBytesMax) {
+    JoinProgress(long logBytesMax, BooleanSupplier serves) {
+        this.serves = serves;
         this.logBytesMax = logBytesMax;
     }
 
@@ -71,11 +75,11 @@ final class JoinProgress {
         return connection;
     }
 
-    /** A server that requires a login accepts each connection for a moment, so after a failed login only joining proves a connection. */
+    /** A server that requires a login accepts each connection for a moment, so after a failed login only serving proves a connection. */
     boolean isConnected() {
         return connection
                 .filter(EnsembleConnection::isConnected)
-                .filter(open -> waitsFor.isEmpty() || open.login().reason().isEmpty())
+                .filter(open -> open.login().reason().isEmpty() || serves.getAsBoolean())
                 .isPresent();
     }
 

@@ -147,7 +147,8 @@ final class NodeAssembly {
         if (config.initialAdminToken().isPresent() && identity.knownLog().isEmpty()) {
             mark.set(true); // Chat, channels and groups are served before the node has a state.
         }
-        var progress = new JoinProgress(config.storage().logBytesMax());
+        var progress = new JoinProgress(
+                config.storage().logBytesMax(), () -> runtime.replica().status().ready());
         var gossip = runtime.own(GossipParts.open(
                 cluster,
                 self,
