@@ -58,21 +58,28 @@ public final class LogScreen extends UnsynchronizedAppenderBase<ILoggingEvent> {
     @Override
     protected void append(ILoggingEvent event) {
         String logger = event.getLoggerName();
-        ILoggingEvent screened = LIBRARIES.stream().anyMatch(logger::startsWith) ? ofLibrary(event) : event;
-        if (screened.getLevel().isGreaterOrEqual(Level.convertAnSLF4JLevel(levels.of(logger)))) {
-            target.doAppend(screened);
+        Level threshold = Level.convertAnSLF4JLevel(levels.of(logger));
+        if (LIBRARIES.stream().anyMatch(logger::startsWith)) {
+            appendOfLibrary(event, threshold);
+        } else if (event.getLevel().isGreaterOrEqual(threshold)) {
+            target.doAppend(event);
         }
     }
 
-    private ILoggingEvent ofLibrary(ILoggingEvent event) {
+    private void appendOfLibrary(ILoggingEvent event, Level threshold) {
         boolean isRoutine = !event.getLevel().isGreaterOrEqual(Level.WARN)
                 || QuorumLines.isRoutine(event)
                 || CuratorLines.isRoutine(event);
         OptionalLong repeated = isRoutine ? OptionalLong.empty() : repeats.admit(kindOf(event));
+        Level level = repeated.isPresent() ? event.getLevel() : Level.DEBUG;
+        // ZooKeeper logs many routine lines on the threads of an election, which should not wait for their formatting.
+        if (!level.isGreaterOrEqual(threshold)) {
+            return;
+        }
         var line = new LoggingEvent();
         line.setTimeStamp(event.getTimeStamp());
         line.setLoggerName(event.getLoggerName());
-        line.setLevel(repeated.isPresent() ? event.getLevel() : Level.DEBUG);
+        line.setLevel(level);
         line.setMessage(QuotedData.messageOf(event));
         line.setMDCPropertyMap(Map.of());
         if (repeated.orElse(0) > 0) {
@@ -81,7 +88,7 @@ public final class LogScreen extends UnsynchronizedAppenderBase<ILoggingEvent> {
         if (event.getThrowableProxy() instanceof ThrowableProxy thrown) {
             line.setThrowableProxy(thrown);
         }
-        return line;
+        target.doAppend(line);
     }
 
     private static String kindOf(ILoggingEvent event) {
