@@ -210,7 +210,7 @@ final class HistoryGuard implements InternalApi.HistoryExchange, QuorumGate.Host
 
     /** Only voters count, because the address of a former member may rightly belong to another cluster by now. */
     private void reportStrangers() {
-        Map<String, Estrangement> estranged = probes.estranged();
+        Map<String, Estrangement> estranged = probes.runningStrangers();
         if (!estranged.isEmpty()) {
             new StrangerRule(report(), serverUrls(), estranged).strangeVoters().forEach(this::reportStranger);
         }

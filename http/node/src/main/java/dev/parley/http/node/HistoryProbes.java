@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongSupplier;
@@ -43,6 +44,7 @@ final class HistoryProbes implements AutoCloseable {
     private final LongSupplier nanos;
     private final Map<String, Received> byUrl = new ConcurrentSkipListMap<>();
     private final Map<String, Estrangement> estranged = new ConcurrentSkipListMap<>();
+    private final Set<String> unanswered = ConcurrentHashMap.newKeySet();
 
     /** Created for the first probe, so that a single node does without it. */
     private @Nullable HttpClient connections;
@@ -117,6 +119,11 @@ final class HistoryProbes implements AutoCloseable {
     private Optional<HistoryReport> probe(HttpClient http, String url, HistoryReport own) {
         PeerClient.Reply reply =
                 client.get(http, url, InternalApi.FRESHNESS, Map.of(InternalAnswers.HISTORY_HEADER, own.encode()));
+        if (reply instanceof PeerClient.Reply.Answer || reply instanceof PeerClient.Reply.Forbidden) {
+            unanswered.remove(url);
+        } else {
+            unanswered.add(url);
+        }
         if (reply instanceof PeerClient.Reply.Answer(var answer)) {
             HistoryReport report = HistoryReport.decode(answer.path("history").asText())
                     .orElseGet(() -> ofEarlierRelease(http, url, answer));
@@ -139,7 +146,15 @@ final class HistoryProbes implements AutoCloseable {
         return Map.copyOf(estranged);
     }
 
+    /** The strangers that answered their last probe. A stopped one must not be reported as if it still refused this node. */
+    Map<String, Estrangement> runningStrangers() {
+        Map<String, Estrangement> running = new HashMap<>(estranged);
+        running.keySet().removeAll(unanswered);
+        return running;
+    }
+
     void forgetStrangersExcept(Set<String> urls) {
+        unanswered.retainAll(urls);
         estranged.keySet().retainAll(urls);
     }
 

@@ -133,8 +133,11 @@ final class QuorumGateTest {
         assertFalse(gate.mayJoin(LEADER));
         assertTrue(gate.mayVote());
         assertEquals(Optional.of(new Stranger(serverUrls.get(LEADER), new Estrangement.SecretRejected())), shown);
+        assertEquals(Set.of(serverUrls.get(LEADER)), probes.runningStrangers().keySet());
+
         status.set(503);
         assertFalse(gate.mayJoin(LEADER));
+        assertEquals(Map.of(), probes.runningStrangers());
         status.set(200);
         assertTrue(gate.mayJoin(LEADER));
         assertEquals(Optional.empty(), shown);
