@@ -20,6 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -131,8 +133,11 @@ final class BackupProcessTest {
 
     private void refusesWhatIsDamagedOrUsed() throws IOException {
         byte[] content = Files.readAllBytes(directory.resolve("a.backup"));
-        // This byte is in the last table. The middle of the archive can be the line between two tables of equal size.
-        content[content.length - 100] ^= 1;
+        // This byte is in the state's first table. The archive ends with the chat's files.
+        Matcher header = Pattern.compile("\\d+\\.table .*\\p{XDigit}{64}\n")
+                .matcher(new String(content, StandardCharsets.ISO_8859_1));
+        assertTrue(header.find());
+        content[header.end() + 100] ^= 1;
         Files.write(directory.resolve("bad.backup"), content);
         assertTrue(run(1, "verify", "bad.backup").getFirst().matches("damaged: \\d+\\.table .*"));
         assertTrue(run(1, "restore", "bad.backup", "--data", "bad").getFirst().contains("nothing was written"));
