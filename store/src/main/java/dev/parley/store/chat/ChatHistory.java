@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,6 +63,9 @@ public final class ChatHistory implements AutoCloseable {
 
     /** Marks tables that were set aside until their messages are in the journal, so that an interrupted salvage is repeated. */
     private static final String UNSALVAGED = "UNSALVAGED";
+
+    /** Allows a purge to delete tables that were set aside. Those of earlier releases have no mark, and may be the only copy of their messages. */
+    static final String SALVAGED = "SALVAGED";
 
     private static final Duration CHECKPOINT_POLL = Duration.ofMillis(10);
 
@@ -105,14 +109,13 @@ public final class ChatHistory implements AutoCloseable {
         this.liveMessages = rooms.values().stream().mapToLong(RoomState::count).sum();
         this.journal = ChatJournal.open(directory, tables.position().applied().value(), this::restore);
         if (journal.damages() > 0) {
+            new IncompleteMark(directory).set();
             LOG.warn(
                     "event=chat_journal_damaged places={} effect=\"the lost messages will be fetched"
                             + " from the other nodes\"",
                     journal.damages());
         }
-        List<Path> setAside = TableStore.setAsideFrom(tablesIn(directory)).stream()
-                .filter(aside -> Files.exists(aside.resolve(UNSALVAGED)))
-                .toList();
+        List<Path> setAside = TableStore.setAsideFrom(tablesIn(directory), UNSALVAGED);
         this.purge = new ChatPurge(directory, tables, journal, new TableRemovals(), !setAside.isEmpty());
         setAside.forEach(this::salvage);
         publish();
@@ -147,7 +150,8 @@ public final class ChatHistory implements AutoCloseable {
             maintainTables(0);
         });
         try {
-            Files.delete(damagedTables.resolve(UNSALVAGED));
+            Files.move(
+                    damagedTables.resolve(UNSALVAGED), damagedTables.resolve(SALVAGED), StandardCopyOption.ATOMIC_MOVE);
             DurableDirectories.force(damagedTables);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);

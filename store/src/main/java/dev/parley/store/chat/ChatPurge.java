@@ -86,7 +86,7 @@ final class ChatPurge {
         }
         try {
             if (!(isFirst && wasSalvaged)) {
-                TableStore.deleteSetAside(ChatHistory.tablesIn(directory));
+                TableStore.deleteSetAside(ChatHistory.tablesIn(directory), ChatHistory.SALVAGED);
             }
         } catch (StoreFailure failure) {
             postpone(String.valueOf(failure.getMessage()), nowNanos);

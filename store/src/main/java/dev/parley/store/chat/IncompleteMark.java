@@ -2,6 +2,7 @@ package dev.parley.store.chat;
 
 import dev.parley.store.storage.DurableDirectories;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.slf4j.Logger;
@@ -18,8 +19,12 @@ public final class IncompleteMark {
         this.file = directory.resolve("INCOMPLETE");
     }
 
-    void set() throws IOException {
-        DurableDirectories.forceNameOf(Files.write(file, new byte[0]));
+    void set() {
+        try {
+            DurableDirectories.forceNameOf(Files.write(file, new byte[0]));
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 
     public boolean isSet() {

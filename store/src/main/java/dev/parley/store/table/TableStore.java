@@ -9,6 +9,8 @@ import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.table.file.Disk;
 import dev.parley.store.table.file.FileDisk;
 import dev.parley.store.table.file.Table;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +20,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The map in immutable tables in one directory, and in memory what is newer than they are. After a crash the last
@@ -112,13 +115,24 @@ public final class TableStore implements StateStore {
         return new TableDirectory(directory).setAside();
     }
 
-    /** The directories that {@link #setAside} has made of this one. */
-    public static List<Path> setAsideFrom(Path directory) {
-        return new TableDirectory(directory).damaged();
+    /** The directories that {@link #setAside} has made of this one, and that contain a file with the name {@code mark}. */
+    public static List<Path> setAsideFrom(Path directory, String mark) {
+        return new TableDirectory(directory)
+                .damaged().stream()
+                        .filter(aside -> Files.exists(aside.resolve(mark)))
+                        .toList();
     }
 
-    public static void deleteSetAside(Path directory) {
-        setAsideFrom(directory).forEach(TableDirectory::deleteAll);
+    /** Deletes each directory's mark last, so that the next call finishes an interrupted deletion. */
+    public static void deleteSetAside(Path directory, String mark) {
+        for (Path aside : setAsideFrom(directory, mark)) {
+            try (Stream<Path> files = Files.list(aside)) {
+                files.filter(file -> !file.endsWith(mark)).toList().forEach(TableDirectory::deleteAll);
+            } catch (IOException failure) {
+                throw new StoreFailure("cannot delete " + aside, failure);
+            }
+            TableDirectory.deleteAll(aside);
+        }
     }
 
     private TableStore(

@@ -154,6 +154,17 @@ final class ChatPurgeTest {
     }
 
     @Test
+    void tablesThatAnEarlierReleaseSetAsideAreKept() throws IOException {
+        chat.close();
+        TableStore.setAside(directory.resolve("tables"));
+
+        restart();
+        chat.pass(DAY);
+
+        assertTrue(filesWith(SECRET).contains("tables.damaged-1/1.table"));
+    }
+
+    @Test
     void purgedTablesCanBeSalvaged() throws IOException {
         chat.delete("private");
         chat.pass(DAY);

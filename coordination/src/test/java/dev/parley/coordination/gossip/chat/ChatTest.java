@@ -366,12 +366,18 @@ class ChatTest {
             posted("n1", "text " + i);
         }
         awaitSameEverywhere();
+        var mark = new IncompleteMark(directory.resolve("n1"));
+        await().until(() -> !mark.isSet());
         kill("n1");
         Path journal = journalOf("n1");
         byte[] content = Files.readAllBytes(journal);
         content[content.length / 2] ^= 4;
         Files.write(journal, content);
-        trio.start("n1", this::open);
+
+        trio.start("n1", mesh -> {
+            open(mesh);
+            assertTrue(mark.isSet(), "the node must not count as a complete copy");
+        });
         trio.awaitWhole();
         awaitSameEverywhere();
     }
