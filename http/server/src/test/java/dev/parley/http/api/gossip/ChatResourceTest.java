@@ -14,6 +14,7 @@ import dev.parley.store.chat.Author;
 import dev.parley.store.chat.ChatId;
 import dev.parley.store.chat.Coverage;
 import dev.parley.store.chat.ReadPosition;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -127,6 +128,21 @@ class ChatResourceTest {
             assertEquals("two", events.next().data().get("text").asText());
             post("stream", "three");
             assertEquals("three", events.next().data().get("text").asText());
+        }
+    }
+
+    @Test
+    void aStreamThatBreaksBeforeItsFirstMessageResumesFromItsFirstId() throws IOException {
+        post("quiet", "before");
+        String first;
+        try (SseClient events = SseClient.open(server, "/v1/chat/rooms/quiet/events")) {
+            first = events.firstId();
+        }
+        assertFalse(first.isEmpty());
+        post("quiet", "during the break");
+
+        try (SseClient events = SseClient.open(server, "/v1/chat/rooms/quiet/events", "Last-Event-ID: " + first)) {
+            assertEquals("during the break", events.next().data().get("text").asText());
         }
     }
 
