@@ -12,10 +12,6 @@ public final class NumberRanges {
 
     public NumberRanges() {}
 
-    public NumberRanges(NumberRanges other) {
-        lastByFirst.putAll(other.lastByFirst);
-    }
-
     public boolean contains(long number) {
         Map.Entry<Long, Long> range = lastByFirst.floorEntry(number);
         return range != null && range.getValue() >= number;

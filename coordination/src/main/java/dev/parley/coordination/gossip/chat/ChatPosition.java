@@ -9,11 +9,11 @@ import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Malformed;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import java.util.zip.CRC32C;
 
 /** Where somebody goes on reading a room. */
 public sealed interface ChatPosition {
@@ -40,8 +40,7 @@ public sealed interface ChatPosition {
             // Released nodes ignore the checksum. The position before all messages is a constant, which clients may
             // know.
             if (read.isCompact() || read.count() > 0) {
-                byte[] content = out.toBytes().toArray();
-                out.i32(checksum(content, content.length));
+                out.checksum();
             }
             return (read.isCompact() ? "q" : "p")
                     + Base64.getUrlEncoder()
@@ -77,9 +76,7 @@ public sealed interface ChatPosition {
                 var in = new BinaryReader(Bytes.wrap(content));
                 ReadPosition read = text.startsWith("q") ? ReadPosition.read(in) : ReadPosition.of(Coverage.read(in));
                 // Positions of released nodes have no checksum. A damaged position could silently skip messages.
-                boolean isIntact = in.isAtEnd()
-                        ? !read.isCompact()
-                        : in.i32() == checksum(content, content.length - Integer.BYTES);
+                boolean isIntact = in.isAtEnd() ? !read.isCompact() : endsWithChecksum(content);
                 boolean namesNodes = Stream.concat(
                                 Stream.of(read.upTo().author()), read.listed().numbers().keySet().stream())
                         .allMatch(author -> author.node().length() <= ID_CHARS_MAX);
@@ -96,10 +93,9 @@ public sealed interface ChatPosition {
         return id(text, Long.MIN_VALUE).map(Chat.Reading.Before::new);
     }
 
-    private static int checksum(byte[] content, int length) {
-        var crc = new CRC32C();
-        crc.update(content, 0, length);
-        return (int) crc.getValue();
+    private static boolean endsWithChecksum(byte[] content) {
+        byte[] body = Arrays.copyOf(content, content.length - Integer.BYTES);
+        return new BinaryWriter(content.length).raw(body).checksum().toBytes().equals(Bytes.wrap(content));
     }
 
     private static Optional<ChatId> id(String text, long incarnation) {

@@ -300,7 +300,7 @@ final class ChatReplication implements PeerService {
     private void learn(PeerIdentity from, ChatGossip.Have have) {
         clock.witness(have.clock());
         pending.values().stream()
-                .filter(awaited -> covers(have, awaited.message()))
+                .filter(awaited -> have.coverageOf(awaited.message().room()).contains(awaited.message()))
                 .forEach(awaited -> awaited.keptBy(from.node()));
         for (Map.Entry<String, RoomState.Held> theirs : have.rooms().entrySet()) {
             Room room = rooms.roomToRead(theirs.getKey());
@@ -318,11 +318,6 @@ final class ChatReplication implements PeerService {
                 stability.complete(peer.node(), stamp);
             }
         });
-    }
-
-    private static boolean covers(ChatGossip.Have have, ChatMessage message) {
-        RoomState.Held held = have.rooms().get(message.room());
-        return held != null && held.coverage().contains(message);
     }
 
     private ChatGossip.Digest digest() {

@@ -247,12 +247,17 @@ final class Room implements RetentionLimit.Buffer {
     }
 
     private static Chat.Page page(RoomPages pages, Chat.Reading reading, int limit) {
-        if (reading instanceof Chat.Reading.After(ChatPosition position)) {
-            CatchUp next = CatchUp.after(pages, position, new MessageBatch(limit, Long.MAX_VALUE));
-            return new Chat.Page(next.messages(), next.incomplete(), next.gap(), next.position());
-        }
-        List<ChatMessage> found =
-                reading instanceof Chat.Reading.Before(ChatId id) ? pages.before(id, limit + 1) : pages.last(limit + 1);
+        return switch (reading) {
+            case Chat.Reading.Last() -> newest(pages, pages.last(limit + 1), limit);
+            case Chat.Reading.Before(ChatId id) -> newest(pages, pages.before(id, limit + 1), limit);
+            case Chat.Reading.After(ChatPosition position) -> {
+                CatchUp next = CatchUp.after(pages, position, new MessageBatch(limit, Long.MAX_VALUE));
+                yield new Chat.Page(next.messages(), next.incomplete(), next.gap(), next.position());
+            }
+        };
+    }
+
+    private static Chat.Page newest(RoomPages pages, List<ChatMessage> found, int limit) {
         boolean more = found.size() > limit;
         return new Chat.Page(
                 more ? found.subList(1, limit + 1) : found, more, false, new ChatPosition.Seen(pages.end()).text());
