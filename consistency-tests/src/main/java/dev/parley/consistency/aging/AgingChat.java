@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Every node shows the messages of the last 90 days, which are those of two steps, and a reader can resume from its last position. */
+/** Every node shows the messages of the last two steps of 73 days, because older ones expire after 90 days. A reader can resume from its last position. */
 final class AgingChat implements AgingSubject {
     private static final String ROOM = "/v1/chat/rooms/lobby/messages";
     private static final String DELETED_ROOM = "/v1/chat/rooms/deleted";

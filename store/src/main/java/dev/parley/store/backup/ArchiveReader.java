@@ -167,7 +167,7 @@ final class ArchiveReader {
         }
     }
 
-    /** Returns the attachment's own name, which follows from its place. */
+    /** Returns the real name of a chat file, such as {@code chat/MANIFEST}. The archive only numbers these files, in a fixed order. */
     private String attach(Checkpoint.File file) {
         int index = attached.size();
         attached.add(file);

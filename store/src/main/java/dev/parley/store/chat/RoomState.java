@@ -91,7 +91,7 @@ public final class RoomState {
     }
 
     /**
-     * Lets positions stop listing the messages up to a stamp. Only from format level 21 on.
+     * Shortens readers' positions: one id then stands for all messages up to this stamp. Call this only from format level 21 on.
      *
      * @param stable as in {@link #retain}
      * @return whether anything changed

@@ -120,7 +120,7 @@ final class Heads {
         return checkedFromMillis;
     }
 
-    /** The checksum of the ended publishers that started within these times, both included. */
+    /** Sums the checksums of the publishers that no longer run, and whose start times lie in this inclusive range. */
     long checksum(long fromMillis, long toMillis, Set<Publisher> except) {
         long sum = fromMillis > toMillis ? 0 : totalUntil(toMillis) - totalUntil(fromMillis - 1);
         for (Publisher publisher : except) {

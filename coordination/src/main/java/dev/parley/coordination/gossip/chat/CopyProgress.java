@@ -54,7 +54,7 @@ final class CopyProgress {
             List<String> stalled = where(peers, backlog -> backlog.stalledRounds() >= STALL_ROUNDS);
             return stalled.isEmpty() ? ChatStatus.CURRENT : status(ChatStatus.State.STALLED, stalled);
         }
-        // On a busy machine, the first connections can take so long that all peers are suspected.
+        // On a busy machine, the first connections can be so slow that all peers seem to be down.
         boolean awaitsFirstContact = rounds < COPY_IDLE_ROUNDS_MAX
                 && where(peers, Backlog::hasContact).isEmpty();
         boolean advances = uncopied.stream().anyMatch(peer -> mayAdvance(of(peer), suspected.contains(peer)));

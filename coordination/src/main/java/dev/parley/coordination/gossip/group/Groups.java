@@ -58,7 +58,7 @@ public final class Groups implements PeerService, AutoCloseable {
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile Thread keeper = Thread.currentThread();
 
-    /** One join; the member leaves when its joins at all nodes are undone. */
+    /** One connection of a member. The member leaves the group when its last connection, to any node, is closed. */
     public interface Membership extends AutoCloseable {
         /** Leaves. May be called twice. */
         @Override

@@ -177,7 +177,7 @@ final class RightsMatrixTest {
     private List<String> withoutRevision() {
         return WITHOUT_REVISION.stream()
                 .map(path -> matrix.done("root", "GET " + path).body())
-                // The position of a room becomes compact once its messages have settled.
+                // A room's position changes to a shorter encoding about a second after the last message.
                 .map(body -> body.replaceAll("\"position\":\"[^\"]*\"", ""))
                 .toList();
     }
