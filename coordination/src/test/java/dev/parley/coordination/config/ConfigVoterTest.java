@@ -88,7 +88,12 @@ final class ConfigVoterTest {
                     throw new Transport.LinkFailure("there is nobody else");
                 });
         Channels channels = Channels.open(
-                alone, level -> true, System::nanoTime, System::currentTimeMillis, Thread::startVirtualThread);
+                alone,
+                () -> true,
+                level -> true,
+                System::nanoTime,
+                System::currentTimeMillis,
+                Thread::startVirtualThread);
         voters.add(channels);
         voters.add(ConfigVoter.start(
                 cluster.replica(node),

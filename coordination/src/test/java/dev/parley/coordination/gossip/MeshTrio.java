@@ -69,6 +69,19 @@ public final class MeshTrio implements AutoCloseable {
         });
     }
 
+    /** Starts a node that reaches the others, while they cannot connect to it until {@link #acceptConnections}. */
+    public void startWithClosedPort(String node, Consumer<Mesh> services) {
+        meshes.keySet().forEach(other -> network.cut(node, other));
+        Mesh mesh = start(node, services);
+        network.detach(node);
+        restoreNetwork();
+        await().until(() -> mesh.reachable().size() == 2);
+    }
+
+    public void acceptConnections(String node) {
+        network.attach(meshes.get(node));
+    }
+
     /** Ends all cuts. */
     public void restoreNetwork() {
         network.heal();

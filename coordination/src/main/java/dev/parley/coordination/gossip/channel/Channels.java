@@ -29,8 +29,10 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * Channels: topics to which any node publishes and which all nodes get, at least once, each publisher's messages in
@@ -72,11 +74,15 @@ public final class Channels implements PeerService, AutoCloseable {
     private volatile Optional<Thread> comparing = Optional.empty();
 
     private final NameShares shares = new NameShares(CountedLimit.CHANNELS);
+    private final PeerHoldings holdings = new PeerHoldings();
     private final Deletions deletions;
+    private final BooleanSupplier knowsMembers;
     private final IntPredicate hasLevel;
     private volatile boolean hasReserve;
     private volatile boolean hasSummaries;
-    private volatile boolean areAllReachable;
+
+    /** Whether every other member is linked to this node in both directions, and has reported what it holds. */
+    private volatile boolean hearsAllMembers;
 
     /** The last known process of each member. */
     private final Map<String, Publisher> processes = new HashMap<>();
@@ -87,7 +93,13 @@ public final class Channels implements PeerService, AutoCloseable {
     /** New topics number this node's messages from here on, so that a position in a deleted topic covers none of them. */
     private long lastErased;
 
-    private Channels(Mesh mesh, IntPredicate hasLevel, LongSupplier nanos, LongSupplier epochMillis) {
+    private Channels(
+            Mesh mesh,
+            BooleanSupplier knowsMembers,
+            IntPredicate hasLevel,
+            LongSupplier nanos,
+            LongSupplier epochMillis) {
+        this.knowsMembers = knowsMembers;
         this.hasLevel = hasLevel;
         this.nanos = nanos;
         this.deletions = new Deletions(mesh, DELETIONS_SERVICE, CountedLimit.CHANNEL_DELETIONS, new Eraser(), nanos);
@@ -100,13 +112,19 @@ public final class Channels implements PeerService, AutoCloseable {
     /**
      * Before the mesh starts.
      *
+     * @param knowsMembers whether a mesh without peers means that the node is alone
      * @param hasLevel whether the cluster has reached a format level
      * @param epochMillis the wall clock, for people
      * @param loops runs what goes on until {@link #close}, and again when it crashed
      */
     public static Channels open(
-            Mesh mesh, IntPredicate hasLevel, LongSupplier nanos, LongSupplier epochMillis, Executor loops) {
-        Channels channels = new Channels(mesh, hasLevel, nanos, epochMillis);
+            Mesh mesh,
+            BooleanSupplier knowsMembers,
+            IntPredicate hasLevel,
+            LongSupplier nanos,
+            LongSupplier epochMillis,
+            Executor loops) {
+        Channels channels = new Channels(mesh, knowsMembers, hasLevel, nanos, epochMillis);
         mesh.register(SERVICE, channels);
         mesh.register(DELETIONS_SERVICE, channels.deletions);
         loops.execute(channels::compare);
@@ -244,8 +262,9 @@ public final class Channels implements PeerService, AutoCloseable {
     public Page read(String name, Position after, int limit) {
         synchronized (topics) {
             boolean isCaughtUp = nanos.getAsLong() - catchingUpNanos >= CAUGHT_UP_AFTER.toNanos();
+            Predicate<Publisher> isLost = publisher -> hearsAllMembers && !holdings.isHeld(name, publisher);
             return topicOrEmpty(name)
-                    .read(after, limit, new TopicReader.Peers(running, isCaughtUp, areAllReachable, hasSummaries));
+                    .read(after, limit, new TopicReader.Peers(running, isCaughtUp, isLost, hasSummaries));
         }
     }
 
@@ -298,6 +317,8 @@ public final class Channels implements PeerService, AutoCloseable {
 
     private void sendMissing(String node, TopicMessage.Newest theirs) {
         synchronized (topics) {
+            holdings.record(
+                    node, theirs, (name, publisher) -> topicOrEmpty(name).knows(publisher));
             topics.forEach((name, topic) -> {
                 if (!theirs.includes(name)) {
                     return;
@@ -331,6 +352,7 @@ public final class Channels implements PeerService, AutoCloseable {
     @Override
     public void removed(String node) {
         synchronized (topics) {
+            holdings.forget(node);
             processes.remove(node);
             running = Set.copyOf(processes.values());
         }
@@ -402,7 +424,7 @@ public final class Channels implements PeerService, AutoCloseable {
                 positions.forEach(part -> mesh.sendToAll(SERVICE, Priority.DATA, part));
             }
             deletions.maintain();
-            areAllReachable = mesh.reachable().containsAll(mesh.peers());
+            hearsAllMembers = knowsMembers.getAsBoolean() && hearsAll(mesh.peers());
             // Older nodes disconnect from a node that has more topics than the limit.
             if (!hasReserve && hasLevel.test(EntryCodec.LEVEL_OF_RESERVES)) {
                 hasReserve = true;
@@ -411,6 +433,13 @@ public final class Channels implements PeerService, AutoCloseable {
                 hasSummaries = true;
             }
             LockSupport.parkNanos(COMPARE_EVERY.toNanos());
+        }
+    }
+
+    private boolean hearsAll(Set<String> peers) {
+        boolean areLinked = mesh.reachable().containsAll(peers) && mesh.oneWay().isEmpty();
+        synchronized (topics) {
+            return areLinked && holdings.haveAllReported(peers);
         }
     }
 

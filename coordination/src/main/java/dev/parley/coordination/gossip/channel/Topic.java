@@ -116,6 +116,10 @@ final class Topic implements RetentionLimit.Buffer {
         return heads.position();
     }
 
+    boolean knows(Publisher publisher) {
+        return heads.of(publisher) > 0;
+    }
+
     boolean isEmpty() {
         return heads.publishers().isEmpty();
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * One read of a topic: finds the unread messages, notices missed ones, and keeps the position short.
@@ -25,9 +26,10 @@ final class TopicReader {
      *
      * @param running the current process of each member, including this node
      * @param isCaughtUp whether this node has copied the old messages of the reachable members
+     * @param isLost whether no member can still bring the messages of a publisher that this node does not know
      * @param maySummarize whether all members can parse a summary
      */
-    record Peers(Set<Publisher> running, boolean isCaughtUp, boolean areAllReachable, boolean maySummarize) {}
+    record Peers(Set<Publisher> running, boolean isCaughtUp, Predicate<Publisher> isLost, boolean maySummarize) {}
 
     private final Heads heads;
     private final MessageBuffer buffer;
@@ -93,12 +95,12 @@ final class TopicReader {
         return summary.includes(publisher) && isUnnamed(publisher);
     }
 
-    /** An unreachable member may still bring the messages of an unknown publisher, which the reader must not get twice. */
+    /** Another member may still bring the messages of an unknown publisher, which the reader must not get twice. */
     private void forgetVanished() {
         for (Publisher publisher : List.copyOf(named.keySet())) {
             if (hasEnded(publisher)
                     && heads.of(publisher) == 0
-                    && (peers.areAllReachable() || summary.includes(publisher))) {
+                    && (peers.isLost().test(publisher) || summary.includes(publisher))) {
                 hasGap |= seen(publisher) > 0;
                 named.remove(publisher);
             }

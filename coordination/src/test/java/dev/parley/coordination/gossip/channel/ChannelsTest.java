@@ -2,6 +2,7 @@ package dev.parley.coordination.gossip.channel;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.coordination.gossip.Mesh;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class ChannelsTest {
     private final Map<String, Channels> channels = new ConcurrentHashMap<>();
     private final LoopSupervisor parts = new LoopSupervisor(System::nanoTime);
+    private final AtomicLong skippedNanos = new AtomicLong();
     private MeshTrio trio;
 
     @BeforeEach
@@ -39,7 +42,12 @@ class ChannelsTest {
         channels.put(
                 mesh.self().node(),
                 Channels.open(
-                        mesh, level -> true, System::nanoTime, System::currentTimeMillis, parts.part("channels")));
+                        mesh,
+                        () -> true,
+                        level -> true,
+                        () -> System.nanoTime() + skippedNanos.get(),
+                        System::currentTimeMillis,
+                        parts.part("channels")));
     }
 
     @AfterEach
@@ -170,6 +178,41 @@ class ChannelsTest {
         node.publish("quiet", Bytes.utf8("1"));
 
         assertEquals(1, page.get().messages().size());
+    }
+
+    /** Reads at a node that has been up for long enough to count as caught up. */
+    private Channels.Page readLater(String node, Position position) {
+        skippedNanos.addAndGet(Duration.ofMinutes(1).toNanos());
+        return channels.get(node).read("t", position, 1_000);
+    }
+
+    @Test
+    void aReaderGetsNothingTwiceAtARestartedNodeThatItsPeersCannotReachYet() {
+        publish("n3", 0, 5);
+        await().until(() -> read("n1", "n3").size() == 5);
+        Position position = channels.get("n1").read("t", Position.START, 1_000).next();
+        trio.kill("n3");
+        channels.remove("n3").close();
+
+        trio.startWithClosedPort("n3", this::open);
+        await().during(Duration.ofSeconds(1))
+                .untilAsserted(
+                        () -> assertEquals(position, readLater("n3", position).next()));
+
+        trio.acceptConnections("n3");
+        await().until(() -> {
+            Channels.Page page = readLater("n3", position);
+            assertFalse(page.hasGap());
+            assertEquals(List.of(), page.messages());
+            return read("n3", "n3").size() == 5;
+        });
+    }
+
+    @Test
+    void aReaderLearnsOfAGapWhenNoMemberKnowsItsPublisher() {
+        Position position = Position.of(new Publisher("n9", 1), 5);
+
+        await().until(() -> readLater("n1", position).hasGap());
     }
 
     @Test

@@ -80,7 +80,7 @@ class TopicReaderTest {
 
         /** Now and then, the connection breaks within a page. */
         boolean read(int node, boolean isCaughtUp) {
-            var peers = new TopicReader.Peers(Set.of(running), isCaughtUp, true, maySummarize);
+            var peers = new TopicReader.Peers(Set.of(running), isCaughtUp, publisher -> true, maySummarize);
             Channels.Page page = topics[node].read(Position.parse(position).orElseThrow(), 16, peers);
             gaps += page.hasGap() ? 1 : 0;
             Position reached = page.start();

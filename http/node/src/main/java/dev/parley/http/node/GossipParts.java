@@ -61,13 +61,14 @@ final class GossipParts implements AutoCloseable {
         var random = new SplittableRandom(self.incarnation().getLeastSignificantBits());
         var mesh = new Mesh(MeshConfig.of(cluster.id(), self, ambient.nanos(), random), transport);
         var groups = Groups.open(mesh, ambient.nanos(), ambient.epochMillis(), parts.part("groups"));
+        var members = new MemberWatch(new MemberFile(directory), replica, mesh::members, hasEveryPeer, ambient.nanos());
         var channels = Channels.open(
                 mesh,
+                members::knowsMembers,
                 level -> GossipNames.hasLevel(replica, level),
                 ambient.nanos(),
                 ambient.epochMillis(),
                 parts.part("channels"));
-        var members = new MemberWatch(new MemberFile(directory), replica, mesh::members, hasEveryPeer, ambient.nanos());
         var chat = openChat(mesh, members, directory.resolve("chat"), ambient);
         groups.join("chat_servers", self.node(), Bytes.EMPTY);
         mesh.register(NodeReports.SERVICE, reports);
