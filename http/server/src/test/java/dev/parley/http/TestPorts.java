@@ -25,8 +25,9 @@ public final class TestPorts {
 
     /** The first of {@code count} ports in a row that are free, and so are those that a node derives from them. */
     public static int free(int count) {
-        return IntStream.generate(() -> TAKEN.getAndAdd(count) % (PER_PROCESS - count))
+        return IntStream.generate(() -> TAKEN.getAndAdd(count) % PER_PROCESS)
                 .limit(PER_PROCESS)
+                .filter(offset -> offset + count <= PER_PROCESS)
                 .map(offset -> BEGIN + offset)
                 .filter(first -> IntStream.range(first, first + count)
                         .flatMap(port -> IntStream.of(port, port + 10_000, port + 15_000, port + 20_000))
