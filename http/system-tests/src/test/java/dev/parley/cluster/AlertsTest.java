@@ -27,6 +27,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -269,11 +270,15 @@ final class AlertsTest {
     }
 
     private void awaitScrapes(int server, int count, Runnable meanwhile) {
-        await(count + " scrapes of each node", () -> {
-            meanwhile.run();
-            return query(server, "count(count_over_time(up[1h]) >= " + count + ") == 3")
-                    .contains("\"value\"");
-        });
+        String enough = "count(count_over_time(up[1h]) >= " + count + ") == 3";
+        // The usual timeout can be shorter than the interval between two scrapes.
+        Awaitility.await(count + " scrapes of each node")
+                .atMost(ParleyProcess.PATIENCE.plusMinutes(2))
+                .pollInSameThread()
+                .until(() -> {
+                    meanwhile.run();
+                    return query(server, enough).contains("\"value\"");
+                });
     }
 
     private void awaitFiring(int server, String... names) {
