@@ -903,6 +903,7 @@ schemas:
     findings: What needs an operator on this node
     peers: The other members, as this node sees them without ZooKeeper
     settings: This node's values of the settings that should agree between nodes
+    epoch_millis: The time on this node's clock, in milliseconds since 1970
   NodeFinding:
     kind: The kind of finding, such as `connection`, `certificate` or `disk-full`
     what: The finding in words, to be read after the node's name

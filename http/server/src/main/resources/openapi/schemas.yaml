@@ -341,7 +341,7 @@ schemas:
   ZooKeeper: {state: text, mode: text, (leader): text, (entry_bytes_max): integer}
   Status: {node: text, cluster: text, version: text, role: text, ready: boolean, applied_index: integer, revision: integer, log_bytes: integer, (log_full): boolean, zookeeper: ZooKeeper, (voters): VoterCount, (peers_overridden): boolean, (format_level_max): integer, uptime_seconds: integer, trim_held_by: [text], (rebuild): json, (history_conflicts): [HistoryConflict], (set_aside): [text], (disk): DiskShortage, (disk_io): DiskIo, (failures): [FailedConnection], (waiting_for): text, (problem): text}
   FailedConnection: {port: text, address: text, cause: text, seconds: integer, what: text, remedy: text}
-  NodeDiagnosis: {node: text, findings: [NodeFinding], peers: [PeerContact], settings: {"*": text}}
+  NodeDiagnosis: {node: text, findings: [NodeFinding], peers: [PeerContact], settings: {"*": text}, epoch_millis: integer}
   NodeFinding: {kind: text, what: text, remedy: text}
   PeerContact: {id: text, reachable: boolean, ready: boolean}
   HistoryConflict: {common_revision: integer, local: HistorySide, remote: HistorySide}

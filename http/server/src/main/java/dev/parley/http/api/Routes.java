@@ -178,7 +178,8 @@ public final class Routes implements Protocol {
         var secrets = new SecretHealth(replica, config.sealingKeys(), nanos);
         var checkup = new NodeCheckup(config, members, access.auditLog(), secrets, node.environment(), stopping);
         meters.checkup(checkup);
-        var diagnosis = new DiagnosisResource(checkup, members, gossip.mesh());
+        var diagnosis = new DiagnosisResource(
+                checkup, members, gossip.mesh(), node.environment().epochMillis());
         var system = new SystemResource(members, board, secrets);
         List<Route> ofThisNode = Stream.of(memberResource, system, scrub, load, audit, diagnosis)
                 .flatMap(resource -> resource.routes().stream())

@@ -17,9 +17,14 @@ public final class ClusterCheck {
      * @param access that of {@code /v1/access}
      */
     static List<Diagnosis> of(
-            JsonNode ready, JsonNode status, JsonNode members, JsonNode access, PeerEvidence evidence) {
+            JsonNode ready,
+            JsonNode status,
+            JsonNode members,
+            JsonNode access,
+            PeerEvidence evidence,
+            CollectedDiagnoses diagnoses) {
         var check = new ClusterCheck();
-        var memberCheck = new MemberCheck(status, members);
+        var memberCheck = new MemberCheck(status, members, diagnoses);
         check.readiness(ready, status, memberCheck.majorityIsRunning(), evidence);
         check.findings.addAll(DiskCheck.of(status, members));
         check.damagedTables(status);

@@ -86,16 +86,21 @@ public final class DoctorCommand extends AskingCommand implements IExitCodeGener
             return conflicts;
         }
         JsonNode ready = answer("/readyz");
-        JsonNode diagnosis = answer("/v1/diagnosis");
+        var diagnoses = CollectedDiagnoses.collect(this::answer, System::currentTimeMillis);
         boolean isReady = ready.path("ready").asBoolean();
         PeerEvidence evidence =
                 !isReady && endpoints.size() > 1 && endpoints.stream().anyMatch(this::serves)
                         ? PeerEvidence.ANOTHER_NODE_SERVES
-                        : PeerEvidence.of(status, diagnosis);
+                        : PeerEvidence.of(status, diagnoses.own().body());
         List<Diagnosis> findings = new ArrayList<>(ClusterCheck.of(
-                ready, status, answer("/v1/members?all=true&consistency=stale"), answer("/v1/access"), evidence));
+                ready,
+                status,
+                answer("/v1/members?all=true&consistency=stale"),
+                answer("/v1/access"),
+                evidence,
+                diagnoses));
         // The harmless causes of an outage come before any advice that replaces a node or can lose data.
-        findings.addAll(0, NodeFindingsCheck.of(diagnosis, this::answer));
+        findings.addAll(0, NodeFindingsCheck.of(diagnoses, this::answer));
         findings.addAll(IncidentCheck.of(status, answer("/v1/system"), answer("/v1/events?category=integrity")));
         findings.addAll(SecretsCheck.of(status.path("node").asText(), this::answer));
         findings.addAll(OutgoingCallCheck.of(

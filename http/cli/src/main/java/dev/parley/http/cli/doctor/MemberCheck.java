@@ -12,6 +12,7 @@ import java.util.Optional;
  */
 final class MemberCheck {
     private final JsonNode status;
+    private final CollectedDiagnoses diagnoses;
     private final JsonNode voters;
     private final boolean hasQuorum;
     private final List<JsonNode> members;
@@ -22,7 +23,8 @@ final class MemberCheck {
     private final List<String> standbys;
 
     /** @param listing the response to {@code GET /v1/members?all=true}, or a problem */
-    MemberCheck(JsonNode status, JsonNode listing) {
+    MemberCheck(JsonNode status, JsonNode listing, CollectedDiagnoses diagnoses) {
+        this.diagnoses = diagnoses;
         this.status = status;
         this.voters = status.path("voters");
         this.hasQuorum = status.path("ready").asBoolean();
@@ -48,6 +50,10 @@ final class MemberCheck {
     }
 
     List<Diagnosis> findings() {
+        if (diagnoses.isAskedNodeUnreachable()) {
+            // Advice from this node's view would remove healthy members.
+            return List.of();
+        }
         List<Diagnosis> findings = new ArrayList<>();
         members.stream()
                 .filter(member -> !isRunning(member) && !missingVoters.contains(id(member)) && !isStalled(id(member)))
@@ -81,8 +87,29 @@ final class MemberCheck {
                 .anyMatch(member -> id(member).equals(id) && state(member).equals("stalled"));
     }
 
+    /** Whether a member that seems to be down has just responded, or has rejected this node's connections. */
+    private boolean isLockedOut(String id) {
+        List<JsonNode> rejecting = status.path("failures")
+                .valueStream()
+                .filter(PeerEvidence::isRejection)
+                .map(failure -> failure.path("address"))
+                .toList();
+        return diagnoses.hasResponded(id)
+                || members.stream().anyMatch(member -> id(member).equals(id) && rejecting.contains(member.path("url")));
+    }
+
+    private Diagnosis lockedOut(String subject, String id) {
+        return Diagnosis.warning(
+                subject + " is running, but is cut off from "
+                        + status.path("node").asText() + " or from ZooKeeper" + effectOnLog(id),
+                "fix the connections that are reported above; if there are none, see the log of " + id);
+    }
+
     private Diagnosis absentMember(JsonNode member) {
         String id = id(member);
+        if (isLockedOut(id)) {
+            return lockedOut(id, id);
+        }
         if (state(member).equals("suspected")) {
             // The node still has its session, so its removal would be refused.
             return Diagnosis.warning(
@@ -107,6 +134,9 @@ final class MemberCheck {
                     "the voter " + id + " is running, but its ZooKeeper server is not serving",
                     "wait for the voter to catch up; if it does not, its log file shows why the server"
                             + " cannot join");
+        }
+        if (isLockedOut(id)) {
+            return lockedOut("the voter " + id, id);
         }
         String what = "the voter " + id + " is down" + effectOnLog(id);
         if (!hasQuorum) {

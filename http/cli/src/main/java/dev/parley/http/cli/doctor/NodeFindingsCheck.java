@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Passes on what each node has found about itself, and compares the nodes' settings. Nodes of earlier releases report nothing. */
+/** Passes on what each node has found about itself, and compares the nodes' settings and clocks. Nodes of earlier releases report nothing. */
 final class NodeFindingsCheck {
     /** Other checks describe these kinds in more detail for the node that was asked. */
     private static final Set<String> EXPLAINED_FOR_OWN_NODE =
@@ -22,22 +22,18 @@ final class NodeFindingsCheck {
 
     private NodeFindingsCheck() {}
 
-    /**
-     * @param own the response to {@code GET /v1/diagnosis}, or a problem
-     * @param get returns the response to a path, or the problem with which it was refused
-     */
-    static List<Diagnosis> of(JsonNode own, Function<String, JsonNode> get) {
-        String ownNode = own.path("node").asText();
+    /** @param get returns the response to a path, or the problem with which it was refused */
+    static List<Diagnosis> of(CollectedDiagnoses diagnoses, Function<String, JsonNode> get) {
+        JsonNode own = diagnoses.own().body();
+        String ownNode = diagnoses.own().node();
         Map<String, JsonNode> settings = new TreeMap<>(Map.of(ownNode, own.path("settings")));
         List<Diagnosis> findings = ofNode(ownNode, true, own, get.apply("/v1/health"));
-        for (JsonNode peer : own.path("peers")) {
-            if (peer.path("reachable").asBoolean()) {
-                String node = peer.path("id").asText();
-                JsonNode diagnosis = get.apply("/v1/members/" + node + "/diagnosis");
-                findings.addAll(ofNode(node, false, diagnosis, get.apply("/v1/members/" + node + "/health")));
-                settings.put(node, diagnosis.path("settings"));
-            }
+        for (CollectedDiagnoses.Response peer : diagnoses.peers()) {
+            String node = peer.node();
+            findings.addAll(ofNode(node, false, peer.body(), get.apply("/v1/members/" + node + "/health")));
+            settings.put(node, peer.body().path("settings"));
         }
+        ClockCheck.of(diagnoses).ifPresent(findings::add);
         own.path("settings").fieldNames().forEachRemaining(key -> compare(key, settings)
                 .ifPresent(findings::add));
         return findings;

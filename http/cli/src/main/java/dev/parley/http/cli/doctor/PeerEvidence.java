@@ -19,6 +19,11 @@ enum PeerEvidence {
             .map(FailureCause::label)
             .collect(Collectors.toUnmodifiableSet());
 
+    /** Whether a failed connection shows that its peer is running. */
+    static boolean isRejection(JsonNode failure) {
+        return REJECTIONS.contains(failure.path("cause").asText());
+    }
+
     /** @param diagnosis the response to {@code GET /v1/diagnosis}, or a problem */
     static PeerEvidence of(JsonNode status, JsonNode diagnosis) {
         List<JsonNode> peers = diagnosis.path("peers").valueStream().toList();
@@ -33,8 +38,7 @@ enum PeerEvidence {
                 .filter(failure -> List.of("election", "quorum")
                         .contains(failure.path("port").asText()))
                 .count();
-        boolean isRejected = failures.stream()
-                .anyMatch(failure -> REJECTIONS.contains(failure.path("cause").asText()));
+        boolean isRejected = failures.stream().anyMatch(PeerEvidence::isRejection);
         return isRejected || closedPorts > silentPeers ? PEER_IS_BLOCKED : NONE;
     }
 }

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.doctor.Diagnosis.Level;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -196,8 +197,13 @@ final class ClusterCheckTest {
                 missing.add("n" + number);
             }
         }
-        List<Diagnosis> found =
-                ClusterCheck.of(json(hasQuorum ? READY : "{}"), status, listing, json(ENFORCED), PeerEvidence.NONE);
+        List<Diagnosis> found = ClusterCheck.of(
+                json(hasQuorum ? READY : "{}"),
+                status,
+                listing,
+                json(ENFORCED),
+                PeerEvidence.NONE,
+                NodeFindingsCheckTest.collected(Map.of()));
 
         assertEquals(fails, found.stream().anyMatch(finding -> finding.level() == Level.ERROR), found::toString);
         assertTrue(found.toString().contains(expected), found::toString);
@@ -207,7 +213,13 @@ final class ClusterCheckTest {
     @Test
     void aFullLogIsAnErrorAlthoughTheNodeIsReady() throws IOException {
         JsonNode status = json(STATUS.replace("'node'", "'log_full':true,'node'"));
-        Diagnosis first = ClusterCheck.of(json(READY), status, json(THREE), json(ENFORCED), PeerEvidence.NONE)
+        Diagnosis first = ClusterCheck.of(
+                        json(READY),
+                        status,
+                        json(THREE),
+                        json(ENFORCED),
+                        PeerEvidence.NONE,
+                        NodeFindingsCheckTest.collected(Map.of()))
                 .getFirst();
 
         assertEquals(Level.ERROR, first.level());
@@ -226,7 +238,14 @@ final class ClusterCheckTest {
 
     private static List<Diagnosis> troubles(String ready, String status, String members, String access)
             throws IOException {
-        return ClusterCheck.of(json(ready), json(status), json(members), json(access), PeerEvidence.NONE).stream()
+        return ClusterCheck.of(
+                        json(ready),
+                        json(status),
+                        json(members),
+                        json(access),
+                        PeerEvidence.NONE,
+                        NodeFindingsCheckTest.collected(Map.of()))
+                .stream()
                 .filter(finding -> finding.level() != Level.OK)
                 .toList();
     }

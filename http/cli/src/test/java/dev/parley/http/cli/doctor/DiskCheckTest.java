@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class DiskCheckTest {
@@ -29,7 +30,14 @@ final class DiskCheckTest {
                 + ",'voters':{'total':3,'live':" + (secondStalled ? "2,'missing':['n2']" : "3") + "}}");
         JsonNode members = json("{'members':[{'id':'n1','state':'ready'},{'id':'n2','state':'"
                 + (secondStalled ? "stalled" : "ready") + "','disk_io':" + second + "},{'id':'n3','state':'ready'}]}");
-        return ClusterCheck.of(json("{'ready':" + ready + "}"), status, members, json("{}"), PeerEvidence.NONE).stream()
+        return ClusterCheck.of(
+                        json("{'ready':" + ready + "}"),
+                        status,
+                        members,
+                        json("{}"),
+                        PeerEvidence.NONE,
+                        NodeFindingsCheckTest.collected(Map.of()))
+                .stream()
                 .map(finding -> finding.level() + " " + finding.what())
                 .toList();
     }

@@ -10,6 +10,7 @@ import dev.parley.http.cli.shared.client.Endpoint;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,16 +20,61 @@ final class NodeFindingsCheckTest {
         return Endpoint.readJson(text.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
     }
 
+    private static Function<String, JsonNode> responding(Map<String, String> answers) {
+        return path -> json(answers.getOrDefault(path, "{'status':404}"));
+    }
+
+    static CollectedDiagnoses collected(Map<String, String> answers) {
+        return CollectedDiagnoses.collect(responding(answers), () -> 0);
+    }
+
+    @Test
+    void clocksDifferOnlyIfSlowResponsesCannotExplainIt() {
+        Map<String, String> answers = Map.of(
+                "/v1/diagnosis", "{'node':'n1','epoch_millis':0,'peers':[{'id':'n2','reachable':true}]}",
+                "/v1/members/n2/diagnosis", "{'epoch_millis':60000}");
+        assertEquals(
+                "the nodes' clocks differ; compared with this machine's clock: n1 +0 s, n2 +60 s",
+                ClockCheck.of(collected(answers)).orElseThrow().what());
+
+        var slowPeer = List.of(0L, 0L, 0L, 55_000L).iterator();
+        assertTrue(ClockCheck.of(CollectedDiagnoses.collect(responding(answers), slowPeer::next))
+                .isEmpty());
+    }
+
+    @Test
+    void aRunningVoterIsNeitherReplacedNorRemoved() {
+        String rejects = "{'address':'http://n2:7070','cause':'wrong_secret'}";
+        Map<String, String> responds = Map.of(
+                "/v1/diagnosis", "{'peers':[{'id':'n2','reachable':true}]}",
+                "/v1/members/n2/diagnosis", "{'findings':[]}");
+        Map<String, String> hearsNobody = Map.of("/v1/diagnosis", "{'findings':[{'kind':'unreachable'}]}");
+
+        assertTrue(advisesReplacement("", Map.of()));
+        assertTrue(advisesReplacement(rejects.replace("n2", "n3"), Map.of()));
+        assertFalse(advisesReplacement(rejects, Map.of()));
+        assertFalse(advisesReplacement("", responds));
+        assertFalse(advisesReplacement("", hearsNobody));
+    }
+
+    private static boolean advisesReplacement(String failure, Map<String, String> answers) {
+        JsonNode status = json("{'ready':true,'voters':{'missing':['n2']},'failures':[" + failure + "]}");
+        JsonNode members = json("{'members':[{'id':'n2','state':'away','url':'http://n2:7070'}]}");
+        return new MemberCheck(status, members, collected(answers))
+                .findings().stream().anyMatch(finding -> finding.remedy().contains("parley members"));
+    }
+
     @Test
     void theFindingsAndSettingsOfOtherNodesAreWarnings() {
         Map<String, String> answers = Map.of(
                 "/v1/members/n2/diagnosis",
                         "{'findings':[{'kind':'disk-full','what':'is full'}],'settings':{'a':'2','b':'1'}}",
-                "/v1/members/n2/health", "{'findings':[{'what':'chat lags'}]}");
-        JsonNode own = json("{'node':'n1','settings':{'a':'1','b':'1'},"
-                + "'peers':[{'id':'n2','reachable':true},{'id':'older','reachable':true}]}");
+                "/v1/members/n2/health", "{'findings':[{'what':'chat lags'}]}",
+                "/v1/diagnosis",
+                        "{'node':'n1','settings':{'a':'1','b':'1'},"
+                                + "'peers':[{'id':'n2','reachable':true},{'id':'older','reachable':true}]}");
 
-        List<Diagnosis> found = NodeFindingsCheck.of(own, path -> json(answers.getOrDefault(path, "{'status':404}")));
+        List<Diagnosis> found = NodeFindingsCheck.of(collected(answers), responding(answers));
 
         assertEquals(
                 List.of(

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongSupplier;
 
 /** {@code /v1/diagnosis}: what {@code parley doctor} asks of every node. It needs no quorum. */
 public final class DiagnosisResource implements Resource {
@@ -23,8 +24,10 @@ public final class DiagnosisResource implements Resource {
     private final NodeCheckup checkup;
     private final MemberStates node;
     private final Mesh mesh;
+    private final LongSupplier epochMillis;
 
-    public DiagnosisResource(NodeCheckup checkup, MemberStates node, Mesh mesh) {
+    public DiagnosisResource(NodeCheckup checkup, MemberStates node, Mesh mesh, LongSupplier epochMillis) {
+        this.epochMillis = epochMillis;
         this.checkup = checkup;
         this.node = node;
         this.mesh = mesh;
@@ -68,6 +71,7 @@ public final class DiagnosisResource implements Resource {
         }
         json.endArray().name("settings").object();
         node.facts().sharedSettings().forEach((key, value) -> json.name(key).text(value));
-        return Answer.json(200, json.end().end());
+        json.end().name("epoch_millis").number(epochMillis.getAsLong());
+        return Answer.json(200, json.end());
     }
 }
