@@ -20,9 +20,10 @@ NO_SKIPS = "2>&1 | awk '{ print; fflush() } /^Skipping / { skipped = 1 } END { e
 # The trial laptop includes ./mvnw verify on JDK 21, so it takes the place of the step tests.
 SHIFTS = {
     1: ("laptop", "manual", "packages", "testcontainers"),
-    2: ("tests", "browser", "chart", "compose", "kubelet"),
+    2: ("tests", "browser", "chart"),
     3: ("tests", "clients", "company", "kubernetes"),
     4: ("tests", "apps", "libraries"),
+    5: ("tests", "compose", "kubelet"),
 }
 
 
