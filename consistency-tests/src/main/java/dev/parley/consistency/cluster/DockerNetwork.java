@@ -17,12 +17,14 @@ record DockerNetwork(Network network, String prefix) {
 
     /** Tries one subnet after the other, because only the engine knows which ones are free while other clusters start. */
     static DockerNetwork make() {
-        int first = (int) (ProcessHandle.current().pid() % SUBNETS);
+        DeadRuns.remove();
+        long pid = ProcessHandle.current().pid();
+        int first = (int) (pid % SUBNETS);
         for (int tries = 0; tries < SUBNETS; tries++) {
             String prefix = "10.217." + (first + tries) % SUBNETS + ".";
             Network network = Network.builder()
-                    .createNetworkCmdModifier(command ->
-                            command.withIpam(new Ipam().withConfig(new Ipam.Config().withSubnet(prefix + "0/24"))))
+                    .createNetworkCmdModifier(command -> command.withLabels(DeadRuns.labels(pid))
+                            .withIpam(new Ipam().withConfig(new Ipam.Config().withSubnet(prefix + "0/24"))))
                     .build();
             try {
                 network.getId(); // Creates the network.
