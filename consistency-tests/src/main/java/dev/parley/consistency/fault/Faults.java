@@ -68,7 +68,7 @@ public final class Faults {
         add("rolling-restart", "restarts the nodes gracefully, one at a time", RollingRestart::new);
         add(
                 "partition",
-                "picks one of the network partitions below at random",
+                "isolates ZooKeeper's leader first, and then picks one of the partitions below at random",
                 () -> new Partition(List.of(Shape.values())));
         partition("isolates one node", Shape.ONE);
         partition("splits the cluster into two halves", Shape.HALVES);

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 
@@ -59,6 +60,7 @@ final class Partition implements Fault {
     private final List<Shape> shapes;
     private final List<Cut> cuts = new ArrayList<>();
     private List<Machine> minority = List.of();
+    private boolean hasBegun;
 
     /** @param shapes of which one is chosen each time */
     Partition(List<Shape> shapes) {
@@ -75,6 +77,12 @@ final class Partition implements Fault {
         List<Machine> machines = new ArrayList<>(cluster.machines());
         Collections.shuffle(machines, random);
         Shape shape = shapes.get(random.nextInt(shapes.size()));
+        if (shapes.size() > 1 && !hasBegun) {
+            // A short run may have only one partition, which should then be the one that forces an election.
+            shape = Shape.ONE;
+            besideZooKeepersLeader(cluster).ifPresent(node -> Collections.swap(machines, 0, machines.indexOf(node)));
+        }
+        hasBegun = true;
         Machine first = machines.getFirst();
         List<Machine> rest = machines.subList(1, machines.size());
         String whom =
@@ -116,6 +124,13 @@ final class Partition implements Fault {
             default -> List.of();
         };
         return shape + ": " + whom;
+    }
+
+    /** Returns the node that is cut off together with ZooKeeper's leader. */
+    private static Optional<Machine> besideZooKeepersLeader(Cluster cluster) {
+        return cluster.machines().stream()
+                .filter(node -> places(cluster, List.of(node)).stream().anyMatch(Machine::leadsZooKeeper))
+                .findFirst();
     }
 
     /** Cuts a chosen machine off from the others, until {@link #end}. */
