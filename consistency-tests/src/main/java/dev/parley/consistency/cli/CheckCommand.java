@@ -2,6 +2,7 @@ package dev.parley.consistency.cli;
 
 import dev.parley.consistency.checker.Checker;
 import dev.parley.consistency.checker.Checkers;
+import dev.parley.consistency.checker.Evidence;
 import dev.parley.consistency.checker.Finding;
 import dev.parley.consistency.checker.SearchLimits;
 import dev.parley.consistency.checker.SmallCases;
@@ -130,7 +131,7 @@ final class CheckCommand implements Callable<Integer> {
         Verdict verdict;
         try {
             history = HistoryReader.read(file);
-            verdict = checker.check(history, limits);
+            verdict = Evidence.require(model, history, checker.check(history, limits));
         } catch (OutOfMemoryError tooLarge) {
             long mib = Runtime.getRuntime().maxMemory() >> 20;
             history = new History(file.toString(), List.of());
