@@ -9,6 +9,7 @@ import dev.parley.consistency.cluster.BackdatedCluster;
 import dev.parley.consistency.cluster.Cluster;
 import dev.parley.consistency.cluster.ClusterException;
 import dev.parley.consistency.cluster.Directories;
+import dev.parley.consistency.cluster.LocalProcesses;
 import dev.parley.consistency.cluster.Machine;
 import dev.parley.consistency.cluster.Polling;
 import dev.parley.consistency.cluster.Restoration;
@@ -252,7 +253,7 @@ public final class AgingRun {
         String printed = cluster.ask(cluster.machines().getFirst(), "backup", "--out", backup.toString());
         BrokenByAge.require(Files.exists(backup), printed);
         cluster.machines().forEach(Machine::kill);
-        var restoration = new Restoration(bed.build());
+        var restoration = new Restoration(bed.build(), LocalProcesses.CLUSTER_ID);
         restoration.restore(backup, target).ifPresent(refusal -> {
             throw new BrokenByAge(refusal);
         });

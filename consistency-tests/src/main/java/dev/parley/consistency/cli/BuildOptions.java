@@ -1,8 +1,11 @@
 package dev.parley.consistency.cli;
 
+import dev.parley.consistency.cluster.Checkout;
+import dev.parley.consistency.cluster.DockerEngine;
 import dev.parley.consistency.cluster.NodeBuild;
 import dev.parley.consistency.run.RepeatOptions;
 import java.io.File;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -41,11 +44,28 @@ final class BuildOptions {
                 + RepeatOptions.unlessDefault("--variants", variants, Path.of(VARIANTS));
     }
 
+    /** Returns the suite's own jar, which the launcher runs with {@code -jar}. */
+    private static Path suiteJar() {
+        return Path.of(System.getProperty("java.class.path").split(File.pathSeparator, 2)[0]);
+    }
+
+    /** Warns if the default image is older than the checkout. Any other image was chosen on purpose. */
+    void warnOfOutdatedImage(PrintWriter err) {
+        boolean isOutdated = image.equals(NodeBuild.IMAGE)
+                && Checkout.of(suiteJar())
+                        .flatMap(checkout -> DockerEngine.origin(image).filter(checkout::isNewerThan))
+                        .isPresent();
+        if (isOutdated) {
+            err.println("The image " + image + " is older than the sources, so this run tests an outdated build."
+                    + " Run docker/build to test the sources.");
+            err.flush();
+        }
+    }
+
     /** Returns the jar of the release, whether it exists or not. */
     Path jar() {
-        // The launcher runs the suite with -jar, and a package has both jars in one directory.
-        String suite = System.getProperty("java.class.path").split(File.pathSeparator, 2)[0];
-        Path packaged = Path.of(suite).resolveSibling("parley.jar");
+        // A package has both jars in one directory.
+        Path packaged = suiteJar().resolveSibling("parley.jar");
         return jar.equals(Path.of(NodeBuild.JAR)) && !Files.exists(jar) && Files.exists(packaged) ? packaged : jar;
     }
 

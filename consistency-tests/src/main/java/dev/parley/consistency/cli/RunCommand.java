@@ -94,9 +94,11 @@ final class RunCommand implements Callable<Integer> {
         host.obstacle(workload, faults).ifPresent(obstacle -> {
             throw new ClusterException(obstacle);
         });
+        runner.warnOfOutdatedImage(err);
         Path directory = output.directory(plan.name());
-        try (Cluster cluster =
-                Usage.check(spec, () -> runner.open(directory.resolve("nodes"), faults, runner.isSecure()))) {
+        try (var guest = new GuestRun(workload, err);
+                Cluster cluster =
+                        Usage.check(spec, () -> runner.open(directory.resolve("nodes"), faults, runner.isSecure()))) {
             Faults.single(faults).stream()
                     .filter(name -> !cluster.abilities()
                             .contains(Faults.named(name).orElseThrow().needs()))
@@ -105,12 +107,13 @@ final class RunCommand implements Callable<Integer> {
                         throw Usage.error(
                                 spec, "a cluster of " + cluster.describe() + " does not support the fault " + name);
                     });
+            Steps steps = RunProgress.around(Steps.underFaults(Faults::named), err);
             RunOutcome outcome = new Runner(directory, command(plan))
                     .run(
                             cluster,
                             plan,
                             prefix -> Workloads.named(workload).make(prefix, runner.jar()),
-                            Steps.underFaults(Faults::named));
+                            cluster.isBorrowed() ? guest.around(steps) : steps);
             print(outcome, directory);
             return Exit.of(outcome.verdict().answer());
         }

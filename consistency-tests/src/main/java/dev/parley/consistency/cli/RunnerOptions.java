@@ -3,6 +3,7 @@ package dev.parley.consistency.cli;
 import dev.parley.consistency.client.Api;
 import dev.parley.consistency.cluster.Ability;
 import dev.parley.consistency.cluster.Cluster;
+import dev.parley.consistency.cluster.ClusterCredentials;
 import dev.parley.consistency.cluster.Docker;
 import dev.parley.consistency.cluster.DockerEngine;
 import dev.parley.consistency.cluster.Endpoints;
@@ -33,7 +34,8 @@ final class RunnerOptions {
             converter = EndpointText.class,
             split = ",",
             paramLabel = "URL",
-            description = "Test the running cluster at these URLs, without injecting faults.")
+            description = "Test the running cluster at these URLs, without injecting faults. The credentials come from"
+                    + " PARLEY_CA_FILE, PARLEY_ACCESS_FILE and PARLEY_CERTIFICATE_FILE.")
     private List<URI> endpoints = List.of();
 
     @Option(
@@ -156,6 +158,13 @@ final class RunnerOptions {
         return new HostCheck(usesContainers(), HostRequirement::isMet);
     }
 
+    /** Call {@link #prepare} first. */
+    void warnOfOutdatedImage(PrintWriter err) {
+        if (usesContainers()) {
+            builds.warnOfOutdatedImage(err);
+        }
+    }
+
     private boolean hasExternalZooKeeper() {
         return zookeeper.equals("external");
     }
@@ -198,7 +207,7 @@ final class RunnerOptions {
      */
     Cluster open(Path directory, List<String> faults, boolean secured) {
         if (!endpoints.isEmpty()) {
-            return new Endpoints(endpoints);
+            return new Endpoints(endpoints, ClusterCredentials.fromEnvironment(System.getenv()));
         }
         if (!etcd.isEmpty()) {
             return new EtcdProcesses(Path.of(etcd), nodes, directory);

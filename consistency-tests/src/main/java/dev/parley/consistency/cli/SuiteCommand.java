@@ -112,6 +112,7 @@ final class SuiteCommand implements Callable<Integer> {
         if (possible.isEmpty()) {
             return Exit.UNKNOWN;
         }
+        runner.warnOfOutdatedImage(spec.commandLine().getErr());
         SuiteFiles files = new SuiteFiles(resume == null ? output.directory("suite") : resume);
         Terms terms = terms(files);
         Suite suite = new Suite(

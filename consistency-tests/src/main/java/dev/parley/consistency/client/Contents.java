@@ -28,14 +28,15 @@ public record Contents(long revision, List<Json> items) {
     }
 
     /**
-     * Reads all keys by the API of etcd, and returns nothing when the request was not answered.
+     * Reads all keys with an ASCII prefix by the API of etcd, and returns nothing when the request was not answered.
      *
      * @param revision at which the node reads its own state; 0 for a linearizable read of the newest state
      */
-    public static Optional<Contents> readByEtcd(NodeClient node, long revision) {
-        Json all = EtcdMessages.bytes("\0");
+    public static Optional<Contents> readByEtcd(NodeClient node, String prefix, long revision) {
+        Json first = EtcdMessages.bytes(prefix.isEmpty() ? "\0" : prefix);
+        Json end = EtcdMessages.bytes(prefix.isEmpty() ? "\0" : prefix + "\u007f");
         Json range = new Json.Obj(Map.of(
-                "key", all, "range_end", all, "revision", Json.of(revision), "serializable", Json.of(revision > 0)));
+                "key", first, "range_end", end, "revision", Json.of(revision), "serializable", Json.of(revision > 0)));
         return Optional.of(node.send("POST", "/v3/kv/range", Map.of(), range.text()))
                 .filter(Reply::success)
                 .map(Reply::json)

@@ -33,6 +33,9 @@ public final class NodeClient implements AutoCloseable {
         System.setProperty("jdk.httpclient.enableAllMethodRetry", "false");
     }
 
+    /** The beginning of the error when a connection was accepted and then broke. */
+    public static final String CONNECTION_LOST = "connection lost";
+
     private final String name;
     private final URI base;
     private final ClusterCredentials credentials;
@@ -153,7 +156,7 @@ public final class NodeClient implements AutoCloseable {
         } catch (HttpTimeoutException slow) {
             return new Reply.Lost(true, "timeout");
         } catch (IOException broken) {
-            return new Reply.Lost(true, "connection lost: " + broken.getMessage());
+            return new Reply.Lost(true, CONNECTION_LOST + ": " + broken.getMessage());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return new Reply.Lost(true, "interrupted");

@@ -3,6 +3,7 @@ package dev.parley.consistency.cluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** A cluster under test. Closing it removes everything that the suite started. */
@@ -21,6 +22,16 @@ public interface Cluster extends AutoCloseable {
     }
 
     Set<Ability> abilities();
+
+    /** Whether the cluster belongs to somebody else, so that a run must touch only what it has created. */
+    default boolean isBorrowed() {
+        return false;
+    }
+
+    /** Returns the commit that the nodes were built from, if it is known. */
+    default Optional<String> commit() {
+        return Optional.empty();
+    }
 
     /** Returns the IP address at which the nodes reach the machine that runs the suite. */
     default String suiteAddress() {

@@ -1,29 +1,30 @@
 package dev.parley.consistency.cluster;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.WebSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
-import java.security.cert.PKIXBuilderParameters;
 import java.time.Instant;
-import java.util.Date;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import javax.net.ssl.CertPathTrustManagerParameters;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 /** What a client needs for a cluster with TLS and access control: the CA of the nodes, and a token. */
 public final class ClusterCredentials {
     /** The credentials for a cluster that has neither TLS nor access control. */
     public static final ClusterCredentials NONE = new ClusterCredentials(Optional.empty(), Map.of(), Map.of());
+
+    private static final Set<String> VARIABLES =
+            Set.of("PARLEY_CA_FILE", "PARLEY_ACCESS_FILE", "PARLEY_CERTIFICATE_FILE", "PARLEY_CERTIFICATE_KEY_FILE");
+    private static final Pattern TOKEN = Pattern.compile("(?:Authorization: Bearer |(?=eyJ))([!-~]+)");
 
     private final Optional<SSLContext> tls;
     private final Map<String, String> headers;
@@ -49,36 +50,43 @@ public final class ClusterCredentials {
     }
 
     private static SSLContext context(Path caFile, Optional<Instant> time) {
-        try (InputStream ca = Files.newInputStream(caFile)) {
-            KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-            trusted.load(null, null);
-            trusted.setCertificateEntry(
-                    "ca", CertificateFactory.getInstance("X.509").generateCertificate(ca));
-            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            var checks = new PKIXBuilderParameters(trusted, null);
-            checks.setRevocationEnabled(false);
-            time.map(Date::from).ifPresent(checks::setDate);
-            trust.init(new CertPathTrustManagerParameters(checks));
-            SSLContext tls = SSLContext.getInstance("TLS");
-            tls.init(null, trust.getTrustManagers(), null);
-            return tls;
-        } catch (IOException | GeneralSecurityException unreadable) {
-            throw new ClusterException("could not read " + caFile, unreadable);
-        }
+        return TlsFiles.context(Optional.of(caFile), time, Optional.empty());
     }
 
-    /** Returns the credentials that a child process has received as their {@link #environment}. */
-    public static ClusterCredentials fromEnvironment(Map<String, String> variables) throws IOException {
-        String caFile = variables.get("PARLEY_CA_FILE");
-        String accessFile = variables.get("PARLEY_ACCESS_FILE");
-        if (caFile == null || accessFile == null) {
-            return NONE;
+    /**
+     * Returns the credentials that Parley's commands would take from these variables.
+     *
+     * @throws ClusterException if a file cannot be used
+     */
+    public static ClusterCredentials fromEnvironment(Map<String, String> variables) {
+        Map<String, String> given = new HashMap<>(variables);
+        given.entrySet()
+                .removeIf(variable -> !VARIABLES.contains(variable.getKey())
+                        || variable.getValue().isEmpty());
+        Function<String, Optional<Path>> file =
+                name -> Optional.ofNullable(given.get(name)).map(Path::of);
+        Optional<Path> caFile = file.apply("PARLEY_CA_FILE");
+        Optional<TlsFiles.Identity> identity = file.apply("PARLEY_CERTIFICATE_FILE")
+                .map(certificate -> new TlsFiles.Identity(
+                        certificate, file.apply("PARLEY_CERTIFICATE_KEY_FILE").orElse(certificate)));
+        Optional<SSLContext> tls = caFile.isPresent() || identity.isPresent()
+                ? Optional.of(TlsFiles.context(caFile, Optional.empty(), identity))
+                : Optional.empty();
+        Map<String, String> headers = file.apply("PARLEY_ACCESS_FILE")
+                .map(accessFile -> Map.of("Authorization", "Bearer " + token(accessFile)))
+                .orElse(Map.of());
+        return new ClusterCredentials(tls, headers, Map.copyOf(given));
+    }
+
+    /** An access file has the whole header, or a bare JWT. */
+    private static String token(Path accessFile) {
+        String line = TlsFiles.text(accessFile).strip().lines().findFirst().orElse("");
+        Matcher token = TOKEN.matcher(line.strip());
+        if (!token.matches()) {
+            throw new ClusterException("PARLEY_ACCESS_FILE names " + accessFile
+                    + ", which must contain one line with either \"Authorization: Bearer parley_…\" or a JWT");
         }
-        String[] header = Files.readString(Path.of(accessFile)).strip().split(": ", 2);
-        return new ClusterCredentials(
-                trusting(Path.of(caFile)).tls,
-                Map.of(header[0], header[1]),
-                Map.of("PARLEY_CA_FILE", caFile, "PARLEY_ACCESS_FILE", accessFile));
+        return token.group(1);
     }
 
     /** Adds a token, and writes it to the file from which Parley's own clients will read it. */
@@ -106,6 +114,12 @@ public final class ClusterCredentials {
         HttpClient.Builder client = HttpClient.newBuilder();
         tls.ifPresent(client::sslContext);
         return client;
+    }
+
+    /** Adds the token to the handshake of a WebSocket. */
+    public WebSocket.Builder authorize(WebSocket.Builder handshake) {
+        headers.forEach(handshake::header);
+        return handshake;
     }
 
     /** Adds the token to a request. */

@@ -450,6 +450,11 @@ public final class Docker implements Cluster {
     }
 
     @Override
+    public Optional<String> commit() {
+        return DockerEngine.origin(kind.image()).flatMap(DockerEngine.Origin::commit);
+    }
+
+    @Override
     public String describe() {
         return machines.size() + " containers"
                 + (servers.isEmpty() ? "" : " and " + servers.size() + " ZooKeeper servers")

@@ -3,6 +3,8 @@ package dev.parley.consistency.cluster;
 import com.github.dockerjava.api.exception.NotFoundException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.Optional;
 import org.testcontainers.DockerClientFactory;
 
@@ -39,6 +41,26 @@ public final class DockerEngine {
         problemWith(image).ifPresent(problem -> {
             throw new ClusterException(problem);
         });
+    }
+
+    /** When an image was built, and from which commit if its label says so. */
+    public record Origin(Instant built, Optional<String> commit) {}
+
+    /** Returns the origin of an image that the engine has. */
+    public static Optional<Origin> origin(String image) {
+        try {
+            var details = DockerClientFactory.instance()
+                    .client()
+                    .inspectImageCmd(image)
+                    .exec();
+            Optional<String> commit = Optional.ofNullable(details.getConfig())
+                    .map(config -> config.getLabels())
+                    .map(labels -> labels.get("org.opencontainers.image.revision"));
+            return Optional.ofNullable(details.getCreated())
+                    .map(created -> new Origin(OffsetDateTime.parse(created).toInstant(), commit));
+        } catch (NotFoundException absent) {
+            return Optional.empty();
+        }
     }
 
     private static Optional<String> missingImage(String image) {

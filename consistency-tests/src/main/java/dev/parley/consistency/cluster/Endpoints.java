@@ -11,8 +11,12 @@ public final class Endpoints implements Cluster {
     private final List<Machine> machines = new ArrayList<>();
 
     public Endpoints(List<URI> urls) {
+        this(urls, ClusterCredentials.NONE);
+    }
+
+    public Endpoints(List<URI> urls, ClusterCredentials credentials) {
         for (URI url : urls) {
-            machines.add(new Remote("n" + (machines.size() + 1), url));
+            machines.add(new Remote("n" + (machines.size() + 1), url, credentials));
         }
     }
 
@@ -27,6 +31,11 @@ public final class Endpoints implements Cluster {
     }
 
     @Override
+    public boolean isBorrowed() {
+        return true;
+    }
+
+    @Override
     public String describe() {
         return machines.size() + " given endpoints, no faults";
     }
@@ -36,7 +45,7 @@ public final class Endpoints implements Cluster {
         // The cluster belongs to somebody else.
     }
 
-    private record Remote(String name, URI url) implements Machine {
+    private record Remote(String name, URI url, ClusterCredentials credentials) implements Machine {
         @Override
         public State state() {
             return State.RUNNING;

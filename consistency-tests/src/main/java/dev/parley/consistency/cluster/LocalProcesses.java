@@ -7,6 +7,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -16,6 +17,8 @@ import java.util.stream.Stream;
 
 /** A cluster of local processes. Their network, clocks and disk space are those of this machine and cannot be disturbed. */
 public final class LocalProcesses implements Cluster {
+    public static final String CLUSTER_ID = "consistency";
+
     static final String SECRET = "a-secret-for-the-suite-only";
 
     private final Path directory;
@@ -65,7 +68,7 @@ public final class LocalProcesses implements Cluster {
                         + "/" + ports.get(i)[0])
                 .collect(Collectors.joining(","));
         Map<String, String> common = new HashMap<>(environment);
-        common.put("PARLEY_CLUSTER_ID", "consistency");
+        common.putIfAbsent("PARLEY_CLUSTER_ID", CLUSTER_ID);
         common.put("PARLEY_CLUSTER_SECRET", SECRET);
         common.putIfAbsent("PARLEY_ZOOKEEPER_SESSION_TIMEOUT", "4s");
         common.putIfAbsent("PARLEY_PROCESSES_CALLBACK_HOSTS", suiteAddress());
@@ -152,6 +155,11 @@ public final class LocalProcesses implements Cluster {
     public void shrink(Machine guest) {
         guest.kill();
         guests.remove(guest);
+    }
+
+    @Override
+    public Optional<String> commit() {
+        return build.commitOfJar();
     }
 
     @Override

@@ -1,10 +1,14 @@
 package dev.parley.consistency.cluster;
 
 import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 
 /**
  * What a node is made of.
@@ -30,6 +34,19 @@ public record NodeBuild(Path java, Path jar, Optional<Path> overlay, String imag
     /** Returns the build as it is released. */
     public static NodeBuild right(Path java, Path jar) {
         return new NodeBuild(java, jar, Optional.empty());
+    }
+
+    /** Returns the commit that the jar names, if it names one. */
+    Optional<String> commitOfJar() {
+        try (var archive = new ZipFile(jar.toFile())) {
+            ZipEntry entry = archive.getEntry("dev/parley/http/cli/commit.txt");
+            return entry == null
+                    ? Optional.empty()
+                    : Optional.of(
+                            new String(archive.getInputStream(entry).readAllBytes(), StandardCharsets.UTF_8).strip());
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
     }
 
     /** Returns the command that runs a node. */

@@ -6,15 +6,15 @@ import java.util.Optional;
 
 /** Verifies and restores backups, and starts nodes of them, with the tools of the release. */
 public final class Restoration {
-    /** The restored cluster must have the name that nodes of {@link LocalProcesses} are configured with. */
-    private static final String CLUSTER = "consistency";
-
     private static final int REFUSED = 1;
 
     private final NodeBuild build;
+    private final String cluster;
 
-    public Restoration(NodeBuild build) {
+    /** @param cluster the id of the cluster that was backed up, under which alone its tokens are valid */
+    public Restoration(NodeBuild build, String cluster) {
         this.build = build;
+        this.cluster = cluster;
     }
 
     /**
@@ -28,10 +28,12 @@ public final class Restoration {
                 .or(() -> refused(
                         "restore",
                         archive.toString(),
+                        // A restored node would otherwise run the jobs and call the hooks of the original cluster.
+                        "--copy",
                         "--data",
                         directory.resolve("n1").toString(),
                         "--cluster.id",
-                        CLUSTER));
+                        cluster));
     }
 
     private Optional<String> refused(String... arguments) {
@@ -48,6 +50,6 @@ public final class Restoration {
 
     /** Starts a node with the restored data. Closing the cluster removes the directory. */
     public Cluster start(Path directory) {
-        return new LocalProcesses(build, 1, directory, Map.of());
+        return new LocalProcesses(build, 1, directory, Map.of("PARLEY_CLUSTER_ID", cluster));
     }
 }

@@ -1,6 +1,7 @@
 package dev.parley.consistency.junit;
 
 import dev.parley.consistency.checker.Verdict;
+import dev.parley.consistency.cluster.ClusterCredentials;
 import dev.parley.consistency.cluster.Endpoints;
 import dev.parley.consistency.run.Plan;
 import dev.parley.consistency.run.RunOutcome;
@@ -34,7 +35,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * }
  * }</pre>
  *
- * <p>The keys of the clients have a prefix of their own, and stay in the cluster.
+ * <p>The keys of the clients have a prefix of their own, and stay in the cluster. For a secured cluster, set the variables that
+ * Parley's commands take, such as {@code PARLEY_CA_FILE} and {@code PARLEY_ACCESS_FILE}.
  */
 public final class ConsistencyExtension implements BeforeEachCallback, AfterEachCallback {
     private static final int CLIENTS = 9;
@@ -88,7 +90,8 @@ public final class ConsistencyExtension implements BeforeEachCallback, AfterEach
                 workload, List.of(), Duration.ZERO, CLIENTS, OPERATIONS_A_SECOND, JUnitRuns.seed(), ANSWERS_WITHIN);
         Thread.ofVirtual().name("consistency-" + workload).start(() -> {
             try {
-                outcome.complete(Runner.execute(new Endpoints(endpoints), plan, this::make, until(ended)));
+                var cluster = new Endpoints(endpoints, ClusterCredentials.fromEnvironment(System.getenv()));
+                outcome.complete(Runner.execute(cluster, plan, this::make, until(ended)));
             } catch (InterruptedException | RuntimeException failure) {
                 outcome.completeExceptionally(failure);
             }

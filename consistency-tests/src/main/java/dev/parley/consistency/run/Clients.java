@@ -40,6 +40,7 @@ public final class Clients {
     private volatile SuccessQuota quota = new SuccessQuota("", List.of());
     private int starts;
     private volatile boolean stopped;
+    private volatile boolean isEndingEarly;
 
     Clients(Workload workload, List<NodeClient> nodes, Recorder recorder, Plan plan) {
         this.workload = workload;
@@ -108,6 +109,11 @@ public final class Clients {
         join();
     }
 
+    /** Lets the clients finish their current operations and begin no others, even if they have not started yet. Any thread may call it. */
+    public void endEarly() {
+        isEndingEarly = true;
+    }
+
     private void join() throws InterruptedException {
         for (Thread thread : threads) {
             thread.join();
@@ -119,16 +125,35 @@ public final class Clients {
         NodeClient node = nodes.get(client % nodes.size());
         long intervalNanos = 1_000_000_000L * plan.clients() / plan.rate();
         long process = processes.getAndIncrement();
-        while (!stopped && active.getAsBoolean() && begun.incrementAndGet() <= plan.operationsMax()) {
+        while (!stopped && !isEndingEarly && active.getAsBoolean() && begun.incrementAndGet() <= plan.operationsMax()) {
             long begunNanos = System.nanoTime();
             Completion completion = perform(process, workload.next(client, random), node);
             if (completion.type() == Type.INFO) {
                 process = processes.getAndIncrement();
+                awaitListener(node, completion);
             }
             long pause = (long) (intervalNanos * (0.5 + random.nextDouble())) - (System.nanoTime() - begunNanos);
             LockSupport.parkNanos(
                     completion.type() == Type.OK ? pause : Math.max(pause, PAUSE_AFTER_REFUSAL.toNanos()));
         }
+    }
+
+    /**
+     * Docker's port accepts and closes connections while a node starts. Each write to it would have an unknown outcome, and many such
+     * writes can explain any stale read. A paused node keeps its connections, so clients go on sending to it.
+     */
+    private void awaitListener(NodeClient node, Completion unanswered) {
+        if (isConnectionLost(unanswered.fields().getOrDefault("err", Json.NULL).asText())) {
+            Polling.await(
+                    () -> stopped
+                            || isEndingEarly
+                            || !isConnectionLost(node.send("GET", "/livez").describe()),
+                    plan.timeout());
+        }
+    }
+
+    private static boolean isConnectionLost(String error) {
+        return error.startsWith(NodeClient.CONNECTION_LOST);
     }
 
     /**

@@ -19,10 +19,13 @@ final class FinalState {
     private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(30);
 
     private final List<NodeClient> nodes;
+    private final String prefix;
     private final Recorder recorder;
 
-    FinalState(List<NodeClient> nodes, Recorder recorder) {
+    /** @param prefix limits the comparison to the keys that begin with it; it needs no escaping in a URL */
+    FinalState(List<NodeClient> nodes, String prefix, Recorder recorder) {
         this.nodes = nodes;
+        this.prefix = prefix;
         this.recorder = recorder;
     }
 
@@ -82,25 +85,27 @@ final class FinalState {
                 () -> nodes.stream().flatMap(node -> revision(node).stream()).findFirst(), ANSWERED_WITHIN);
     }
 
-    private static Optional<Long> revision(NodeClient node) {
+    private Optional<Long> revision(NodeClient node) {
         if (isEtcd(node)) {
-            return Contents.readByEtcd(node, 0).map(Contents::revision);
+            return Contents.readByEtcd(node, prefix, 0).map(Contents::revision);
         }
-        return Optional.of(node.send("GET", "/v1/kv?count_only=true"))
+        return Optional.of(node.send("GET", "/v1/kv?count_only=true&prefix=" + prefix))
                 .filter(reply -> reply.status() == 200)
                 .map(reply -> reply.member("revision").asLong(0));
     }
 
     /** Whether the node is etcd itself, which lacks the API of Parley. */
-    private static boolean isEtcd(NodeClient node) {
-        return node.send("GET", "/v1/kv?count_only=true&consistency=stale").status() == 404;
+    private boolean isEtcd(NodeClient node) {
+        return node.send("GET", "/v1/kv?count_only=true&consistency=stale&prefix=" + prefix)
+                        .status()
+                == 404;
     }
 
-    private static Optional<Contents> content(NodeClient node, long revision) {
+    private Optional<Contents> content(NodeClient node, long revision) {
         return Polling.find(
                 () -> isEtcd(node)
-                        ? Contents.readByEtcd(node, revision)
-                        : Contents.read(node, "consistency=stale&revision=" + revision),
+                        ? Contents.readByEtcd(node, prefix, revision)
+                        : Contents.read(node, "consistency=stale&revision=" + revision + "&prefix=" + prefix),
                 ANSWERED_WITHIN);
     }
 }

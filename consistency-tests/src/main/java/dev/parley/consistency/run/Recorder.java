@@ -45,6 +45,13 @@ public final class Recorder implements FaultJournal {
         record(HistoryEvent.NEMESIS, HistoryEvent.Type.INFO, f, "", value, more);
     }
 
+    /** Returns the notes from a position in the history on. */
+    public synchronized List<HistoryEvent> notesFrom(int position) {
+        return events.subList(position, events.size()).stream()
+                .filter(HistoryEvent::isFault)
+                .toList();
+    }
+
     /** Returns the operations that ended without a known outcome. */
     synchronized List<HistoryEvent> unanswered() {
         return events.stream()

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -41,6 +42,7 @@ public final class TestContext implements AutoCloseable {
     private final Plan plan;
     private final Random random;
     private final Map<String, NodeClient> nodes = new LinkedHashMap<>();
+    private final String prefix = newPrefix();
     private final Workload workload;
     private final Recorder recorder = new Recorder();
     private final Clients clients;
@@ -48,15 +50,23 @@ public final class TestContext implements AutoCloseable {
     private final Map<String, Json> facts = new LinkedHashMap<>();
     private long healedNanos = System.nanoTime();
     private Verdict conclusion = Verdict.valid();
+    private volatile boolean isPrepared;
+    private volatile Optional<String> abandonment = Optional.empty();
 
     TestContext(Cluster cluster, Plan plan, Function<String, Workload> workload) {
         this.cluster = cluster;
         this.plan = plan;
         this.random = new Random(plan.seed());
-        this.workload = workload.apply("c" + Long.toString(System.currentTimeMillis(), 36));
+        this.workload = workload.apply(prefix);
         this.workload.attach(cluster);
         cluster.machines().forEach(this::client);
         this.clients = new Clients(this.workload, workedThrough(), recorder, plan);
+    }
+
+    /** Runs in one cluster may begin in the same millisecond. All prefixes have one length, so none begins with another. */
+    private static String newPrefix() {
+        int fourDigits = ThreadLocalRandom.current().nextInt(36 * 36 * 36, 36 * 36 * 36 * 36);
+        return "c" + Long.toString(System.currentTimeMillis(), 36) + Integer.toString(fourDigits, 36);
     }
 
     public Cluster cluster() {
@@ -65,6 +75,11 @@ public final class TestContext implements AutoCloseable {
 
     public Plan plan() {
         return plan;
+    }
+
+    /** Returns the text with which the names of all keys, locks and other items of this run begin. */
+    public String prefix() {
+        return prefix;
     }
 
     public Random random() {
@@ -84,11 +99,15 @@ public final class TestContext implements AutoCloseable {
         return workload.service();
     }
 
+    Workload workload() {
+        return workload;
+    }
+
     String guarantee() {
         return workload.guarantee();
     }
 
-    Recorder recorder() {
+    public Recorder recorder() {
         return recorder;
     }
 
@@ -145,10 +164,20 @@ public final class TestContext implements AutoCloseable {
     }
 
     public void awaitReady(Machine machine) {
-        if (!Polling.await(() -> isReady(machine), READY_WITHIN)) {
+        if (!Polling.await(() -> acceptsSuite(machine) && isReady(machine), READY_WITHIN)) {
             throw new ClusterException(
                     machine.name() + " was not ready within " + READY_WITHIN.toSeconds() + " s; " + describeNodes());
         }
+    }
+
+    /** @throws ClusterException if waiting for somebody else's node is pointless */
+    private boolean acceptsSuite(Machine machine) {
+        if (cluster.isBorrowed()) {
+            abandonment.or(() -> Refusals.of(client(machine), prefix)).ifPresent(reason -> {
+                throw new ClusterException(reason);
+            });
+        }
+        return true;
     }
 
     /** Covers every node in a report, because one node is often waiting for another. */
@@ -158,7 +187,7 @@ public final class TestContext implements AutoCloseable {
         }
         Reply reply = MachineProbe.ask(machine, "GET", "/readyz");
         if (reply.status() == 0) {
-            return machine.name() + " does not respond";
+            return machine.name() + " does not respond at " + machine.url();
         }
         return reply.status() == 200
                 ? machine.name() + " is ready"
@@ -195,13 +224,32 @@ public final class TestContext implements AutoCloseable {
     /** Waits until every node is ready, and lets the workload prepare. */
     public void prepare() {
         awaitReady();
+        facts.put("nodes", identities());
+        cluster.commit().ifPresent(commit -> facts.put("commit", Json.of(commit)));
         try {
             if (!Polling.attempt(PREPARE_ATTEMPTS, () -> workload.prepare(workedThrough()))) {
                 throw new ClusterException("the cluster did not accept the initial writes of the workload");
             }
+            isPrepared = true;
         } catch (ClusterException failure) {
             throw new ClusterException(failure.getMessage() + "; " + describeNodes(), failure);
         }
+    }
+
+    /** Whether {@link #prepare} has succeeded. Any thread may ask. */
+    public boolean isPrepared() {
+        return isPrepared;
+    }
+
+    /** Returns the name and the version that each node gives for itself. */
+    private Json identities() {
+        return new Json.Array(cluster.machines().stream()
+                .map(this::status)
+                .map(status -> (status.get("node").asText() + " "
+                                + status.get("version").asText())
+                        .strip())
+                .map(identity -> Json.of(identity.isEmpty() ? "unknown" : identity))
+                .toList());
     }
 
     /** A build server often keeps only the message of a failure, and not the logs of the nodes. */
@@ -264,13 +312,16 @@ public final class TestContext implements AutoCloseable {
      * @param evidence that the faults took effect
      */
     public void readEveryNode(Verdict evidence) {
+        if (abandonment.isPresent()) {
+            return;
+        }
         Verdict recovery = new Recovery(this).await();
         if (!plan.faults().isEmpty()) {
             LockSupport.parkNanos(SETTLED_AFTER.toNanos());
         }
         Json unanswered = new OutcomeResolver(workload, nodes(), recorder).resolve();
         clients.lastReads();
-        Verdict state = new FinalState(nodes(), recorder).compare();
+        Verdict state = new FinalState(nodes(), cluster.isBorrowed() ? prefix : "", recorder).compare();
         conclusion = new StatsChecker()
                 .check(history(), SearchLimits.standard())
                 .and(recovery)
@@ -279,12 +330,22 @@ public final class TestContext implements AutoCloseable {
                 .and(Verdict.valid(Map.of("unanswered", unanswered)));
     }
 
+    /** Ends the run without the last reads and without a verdict. Any thread may call this method. */
+    public void abandon(String reason) {
+        abandonment = Optional.of(reason);
+        clients.endEarly();
+    }
+
     public History history() {
         return recorder.history();
     }
 
     /** Judges everything that happened so far. */
     public Verdict judge(History history) {
+        if (abandonment.isPresent()) {
+            return Verdict.unknown(
+                    new Finding("interrupted", "", "The run has no verdict, because " + abandonment.get() + "."));
+        }
         Verdict verdict =
                 workload.checker().check(history, SearchLimits.standard()).and(conclusion);
         Verdict complete = verdict.and(Verdict.valid(facts));

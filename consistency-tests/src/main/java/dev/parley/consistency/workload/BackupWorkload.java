@@ -152,7 +152,7 @@ public final class BackupWorkload implements Workload {
                 return Completion.fail(Json.NULL, "could not be restored in " + RESTORED_TRIES + " attempts");
             }
             try {
-                Restorer.Restored restored = restorer.restore(archive.file(), prefix, node.credentials());
+                Restorer.Restored restored = restorer.restore(archive.file(), prefix, node);
                 return Completion.ok(content(archive, restored, node));
             } catch (ClusterException noVerdict) {
                 return Completion.fail(Json.NULL, String.valueOf(noVerdict.getMessage()));

@@ -14,7 +14,7 @@ public final class Heartbeats {
     private Heartbeats() {}
 
     static String key(String name) {
-        return "beats/" + name;
+        return name + "/beats";
     }
 
     /** Registers a singleton, and returns whether it is registered, now or since before. */

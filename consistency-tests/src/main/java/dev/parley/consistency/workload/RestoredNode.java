@@ -30,18 +30,22 @@ final class RestoredNode implements Restorer {
     }
 
     @Override
-    public Restored restore(Path archive, String prefix, ClusterCredentials credentials) {
+    public Restored restore(Path archive, String prefix, NodeClient source) {
         if (!Files.isRegularFile(build.jar())) {
             throw new ClusterException("cannot restore the backup, because the jar " + build.jar()
                     + " does not exist; build it, or pass another with --jar");
         }
-        Restoration restoration = new Restoration(build);
+        String cluster = source.send("GET", "/v1/status").member("cluster").asText();
+        if (cluster.isEmpty()) {
+            throw new ClusterException(source.name() + " did not name its cluster");
+        }
+        Restoration restoration = new Restoration(build, cluster);
         Path directory = Directories.temporary("parley-restored-");
         try {
             Optional<String> refused = restoration.restore(archive, directory);
             return refused.isPresent()
                     ? new Restored.Refused(refused.get())
-                    : new Restored.Found(contents(restoration, directory, prefix, credentials));
+                    : new Restored.Found(contents(restoration, directory, prefix, source.credentials()));
         } finally {
             Directories.delete(directory);
         }

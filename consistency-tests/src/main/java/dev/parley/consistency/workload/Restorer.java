@@ -1,7 +1,7 @@
 package dev.parley.consistency.workload;
 
 import dev.parley.consistency.client.Contents;
-import dev.parley.consistency.cluster.ClusterCredentials;
+import dev.parley.consistency.client.NodeClient;
 import java.nio.file.Path;
 
 /** Restores an archive of a backup and reads what is in it. */
@@ -21,8 +21,8 @@ public interface Restorer {
      * Restores an archive.
      *
      * @param prefix of the keys that are read
-     * @param credentials those of the original cluster, because a backup includes its users and their tokens
+     * @param source a node of the original cluster, whose id and credentials the restored one keeps
      * @throws dev.parley.consistency.cluster.ClusterException when nothing is known about the archive
      */
-    Restored restore(Path archive, String prefix, ClusterCredentials credentials);
+    Restored restore(Path archive, String prefix, NodeClient source);
 }

@@ -197,4 +197,17 @@ final class RolloutWorkload implements Workload {
     public Checker checker() {
         return Checkers.named("rollout").orElseThrow();
     }
+
+    /** Aborts the unfinished roll-outs, because those that no client reads any more would pause and wait for an operator. */
+    @Override
+    public void close() {
+        nodes.stream().limit(1).forEach(node -> node.send("GET", "/v1/config-rollouts").member("items").items().stream()
+                .filter(rollout -> List.of("running", "paused")
+                        .contains(rollout.get("state").asText()))
+                .filter(rollout -> rollout.get("paths").items().stream()
+                        .map(Json::asText)
+                        .anyMatch(path -> path.startsWith(prefix) || path.startsWith(applicationPrefix)))
+                .forEach(rollout -> node.send(
+                        "POST", "/v1/config-rollouts/" + rollout.get("id").plainText() + ":abort", JSON, "{}")));
+    }
 }

@@ -19,6 +19,9 @@ public final class Workloads {
     /** The workloads in which the nodes call a service, whose workers can be hit by faults. */
     public static final List<String> WITH_WORKERS = List.of("callback", "cron");
 
+    /** The workloads that run Parley's jar on this machine. */
+    public static final List<String> WITH_PROGRAMS = List.of("backup", "real-clients");
+
     /** By which APIs a workload can be done. */
     public enum Reach {
         /** Only Parley's own has what it needs. */

@@ -39,9 +39,9 @@ class BackupRunTest {
             return StubRuns.run(
                     store.urls(),
                     plan,
-                    prefix -> new BackupWorkload(prefix, (archive, keys, credentials) -> {
+                    prefix -> new BackupWorkload(prefix, (archive, keys, source) -> {
                         restored.add(archive);
-                        return restorer.restore(archive, keys, credentials);
+                        return restorer.restore(archive, keys, source);
                     }));
         }
     }
@@ -91,11 +91,11 @@ class BackupRunTest {
     @Test
     void anArchiveThatCouldNotBeRestoredIsTriedOnceMore() throws InterruptedException {
         AtomicBoolean failed = new AtomicBoolean();
-        RunOutcome outcome = run(Bug.NONE, (archive, keys, credentials) -> {
+        RunOutcome outcome = run(Bug.NONE, (archive, keys, source) -> {
             if (failed.compareAndSet(false, true)) {
                 throw new ClusterException("no room");
             }
-            return StubStore.restored(archive, keys, credentials);
+            return StubStore.restored(archive, keys, source);
         });
         assertEquals(Validity.VALID, outcome.verdict().answer(), () -> outcome.verdict()
                 .findings()
@@ -105,8 +105,8 @@ class BackupRunTest {
 
     @Test
     void aRestoredStoreThatRepeatsRevisionsOfTheOldOneIsInvalid() throws InterruptedException {
-        RunOutcome outcome = run(Bug.NONE, (archive, keys, credentials) -> {
-            Contents contents = ((Restorer.Restored.Found) StubStore.restored(archive, keys, credentials)).contents();
+        RunOutcome outcome = run(Bug.NONE, (archive, keys, source) -> {
+            Contents contents = ((Restorer.Restored.Found) StubStore.restored(archive, keys, source)).contents();
             return new Restorer.Restored.Found(new Contents(contents.revision() - (1L << 32), contents.items()));
         });
         assertEquals(

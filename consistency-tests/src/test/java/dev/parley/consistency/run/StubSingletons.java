@@ -58,7 +58,11 @@ final class StubSingletons {
     private void beat(String name) {
         Place place = places.get(name);
         long unused = write.applyAsLong(
-                "beats/" + name, "{\"count\":1,\"token\":" + place.token() + ",\"node\":\"" + place.node() + "\"}");
+                name + "/beats", "{\"count\":1,\"token\":" + place.token() + ",\"node\":\"" + place.node() + "\"}");
+    }
+
+    boolean isEmpty() {
+        return places.isEmpty();
     }
 
     /** @param fence of an instance */

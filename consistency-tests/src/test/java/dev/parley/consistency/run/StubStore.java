@@ -4,7 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.parley.consistency.client.Contents;
 import dev.parley.consistency.client.EtcdMessages;
-import dev.parley.consistency.cluster.ClusterCredentials;
+import dev.parley.consistency.client.NodeClient;
 import dev.parley.consistency.json.Json;
 import dev.parley.consistency.json.JsonParser;
 import dev.parley.consistency.json.JsonSyntaxException;
@@ -219,6 +219,10 @@ public final class StubStore implements AutoCloseable {
     private synchronized String grant() {
         write(Map.of());
         return "{\"token\":%d,\"lease\":\"%x\"}".formatted(revision, revision);
+    }
+
+    public synchronized boolean hasSingletons() {
+        return !singletons.isEmpty();
     }
 
     /** The last revision. */
@@ -546,7 +550,7 @@ public final class StubStore implements AutoCloseable {
     }
 
     /** Looks into a backup of a stub. */
-    static Restorer.Restored restored(Path archive, String prefix, ClusterCredentials credentials) {
+    static Restorer.Restored restored(Path archive, String prefix, NodeClient source) {
         try {
             Json.Obj found = (Json.Obj) JsonParser.parse(Files.readString(archive));
             List<Json> items = items(found.get("items")).stream()

@@ -56,8 +56,8 @@ class BackupProcessTest {
 
             RunOutcome wrong = run(
                     cluster,
-                    prefix -> new BackupWorkload(prefix, (archive, keys, credentials) -> new RestoredNode(build)
-                            .restore(damaged(archive), keys, credentials)));
+                    prefix -> new BackupWorkload(prefix, (archive, keys, source) -> new RestoredNode(build)
+                            .restore(damaged(archive), keys, source)));
             assertEquals(Validity.INVALID, wrong.verdict().answer());
             assertEquals("damaged", wrong.verdict().findings().getFirst().kind());
         }

@@ -1,0 +1,129 @@
+package dev.parley.consistency.cluster;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.security.cert.PKIXBuilderParameters;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Date;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import javax.net.ssl.CertPathTrustManagerParameters;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+
+/** Reads a client's PEM files. The suite cannot use the reader of Parley's client, because it must not depend on the product. */
+final class TlsFiles {
+    private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([A-Z ]+)-----([^-]*)-----END \\1-----");
+    private static final int BYTES_MAX = 4 << 20;
+
+    /** The files of a client certificate, which may both be the same. */
+    record Identity(Path certificate, Path key) {}
+
+    private TlsFiles() {}
+
+    /**
+     * @param caFile without it, the context trusts what Java trusts
+     * @param time at which certificates must be valid, if not now
+     * @throws ClusterException if a file cannot be used
+     */
+    static SSLContext context(Optional<Path> caFile, Optional<Instant> time, Optional<Identity> identity) {
+        try {
+            SSLContext tls = SSLContext.getInstance("TLS");
+            tls.init(
+                    identity.isPresent() ? keyManagers(identity.get()) : null,
+                    caFile.isPresent() ? trust(caFile.get(), time).getTrustManagers() : null,
+                    null);
+            return tls;
+        } catch (IOException | GeneralSecurityException unusable) {
+            throw new ClusterException("the certificates cannot be used: " + unusable.getMessage(), unusable);
+        }
+    }
+
+    private static TrustManagerFactory trust(Path caFile, Optional<Instant> time)
+            throws IOException, GeneralSecurityException {
+        KeyStore trusted = emptyStore();
+        for (Certificate authority : certificates(caFile)) {
+            trusted.setCertificateEntry("ca" + trusted.size(), authority);
+        }
+        var checks = new PKIXBuilderParameters(trusted, null);
+        checks.setRevocationEnabled(false);
+        time.map(Date::from).ifPresent(checks::setDate);
+        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(new CertPathTrustManagerParameters(checks));
+        return trust;
+    }
+
+    private static KeyManager[] keyManagers(Identity identity) throws IOException, GeneralSecurityException {
+        List<Certificate> chain = certificates(identity.certificate());
+        List<byte[]> keys = blocks(identity.key(), "PRIVATE KEY");
+        if (keys.isEmpty()) {
+            throw new ClusterException(identity.key() + " has no unencrypted key in PKCS #8, which the suite needs;"
+                    + " convert the key with openssl pkcs8 -topk8 -nocrypt");
+        }
+        PrivateKey key = KeyFactory.getInstance(chain.getFirst().getPublicKey().getAlgorithm())
+                .generatePrivate(new PKCS8EncodedKeySpec(keys.getFirst()));
+        KeyStore store = emptyStore();
+        store.setKeyEntry("client", key, new char[0], chain.toArray(Certificate[]::new));
+        KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        factory.init(store, new char[0]);
+        return factory.getKeyManagers();
+    }
+
+    private static KeyStore emptyStore() throws IOException, GeneralSecurityException {
+        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+        store.load(null, null);
+        return store;
+    }
+
+    private static List<Certificate> certificates(Path file) throws GeneralSecurityException {
+        List<Certificate> certificates = new ArrayList<>();
+        for (byte[] encoded : blocks(file, "CERTIFICATE")) {
+            certificates.add(
+                    CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(encoded)));
+        }
+        if (certificates.isEmpty()) {
+            throw new ClusterException(file + " contains no certificate in PEM format");
+        }
+        return certificates;
+    }
+
+    private static List<byte[]> blocks(Path file, String label) {
+        try {
+            return BLOCK.matcher(text(file))
+                    .results()
+                    .filter(block -> block.group(1).equals(label))
+                    .map(block -> Base64.getMimeDecoder().decode(block.group(2)))
+                    .toList();
+        } catch (IllegalArgumentException damaged) {
+            throw new ClusterException(file + " contains a damaged block " + label, damaged);
+        }
+    }
+
+    /** Returns the text of a file in UTF-8, or in UTF-16 with a byte order mark, as PowerShell writes it. */
+    static String text(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(BYTES_MAX);
+            boolean isUtf16 = bytes.length > 1 && (bytes[0] == (byte) 0xFF || bytes[0] == (byte) 0xFE);
+            return new String(bytes, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).replace("\uFEFF", "");
+        } catch (IOException unreadable) {
+            throw new ClusterException(
+                    "the file " + file + (Files.exists(file) ? " cannot be read" : " does not exist"), unreadable);
+        }
+    }
+}

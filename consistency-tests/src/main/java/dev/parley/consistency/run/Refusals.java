@@ -1,0 +1,52 @@
+package dev.parley.consistency.run;
+
+import dev.parley.consistency.client.MachineProbe;
+import dev.parley.consistency.client.NodeClient;
+import dev.parley.consistency.client.Reply;
+import dev.parley.consistency.cluster.Endpoints;
+import java.net.URI;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Recognizes a node that will never serve the suite, so that a run need not wait for it to become ready. */
+final class Refusals {
+    private Refusals() {}
+
+    /** Returns why the node refuses the suite, as a sentence without a period; nothing if it accepts the suite, or may do so later. */
+    static Optional<String> of(NodeClient node, String prefix) {
+        Reply reply = node.send("GET", "/v1/kv?count_only=true&consistency=stale&prefix=" + prefix);
+        String name = node.base().toString();
+        if (reply.status() == 401) {
+            return Optional.of(
+                    node.credentials().environment().containsKey("PARLEY_ACCESS_FILE")
+                            ? name + " rejects the token in PARLEY_ACCESS_FILE"
+                            : name + " requires credentials; set PARLEY_ACCESS_FILE to a file with a token");
+        }
+        if (reply.status() == 403) {
+            return Optional.of(name + " does not let this user read the keys below " + prefix
+                    + "; set PARLEY_ACCESS_FILE to the token of a user who may read and write there");
+        }
+        String error = reply.describe().toLowerCase(Locale.ROOT);
+        if (error.contains("pkix") || error.contains("certificate_unknown")) {
+            return Optional.of("the certificate of " + name
+                    + " cannot be verified; check the host name, and set PARLEY_CA_FILE to the certificate of its CA");
+        }
+        if (error.contains("certificate_required") || error.contains("bad_certificate")) {
+            return Optional.of(name + " requires a client certificate that it trusts; set PARLEY_CERTIFICATE_FILE");
+        }
+        if (error.contains("plaintext connection") || error.contains("unsupported or unrecognized ssl")) {
+            return Optional.of(name + " does not use TLS; begin its URL with http://");
+        }
+        if (error.startsWith(NodeClient.CONNECTION_LOST) && name.startsWith("http:") && speaksTls(name)) {
+            return Optional.of(name + " requires TLS; begin its URL with https://");
+        }
+        return Optional.empty();
+    }
+
+    private static boolean speaksTls(String plainUrl) {
+        var secure = new Endpoints(List.of(URI.create(plainUrl.replaceFirst("http", "https"))));
+        Reply reply = MachineProbe.ask(secure.machines().getFirst(), "GET", "/livez");
+        return reply.status() != 0 || reply.describe().contains("PKIX");
+    }
+}
