@@ -85,18 +85,27 @@ public final class Checkers {
                 "write, read; no read shows a write without those that precede it",
                 CausalReverseChecker::new);
         add("fenced-writes", "hold; no write is accepted after a later token was granted", FencingChecker::new);
+        add(
+                "semaphores",
+                "hold, queue, abandon; holders fit into the limit, waiters keep their order, and leases end",
+                SemaphoreChecker::new);
         add("elections", "hold, leader; one leader at a time, seen in order", ElectionChecker::new);
         add(
                 "singletons",
-                "owner, act, beats; one instance at a time, seen in order, and one is running at the end",
+                "owner, act, failover, beats; one instance at a time, seen in order, and moved from a failed node",
                 SingletonChecker::new);
-        add("leases", "live; no key vanishes before its lease expires or outlives it", LeaseChecker::new);
+        add("leases", "live, expire; no key vanishes before its lease expires or outlives it", LeaseChecker::new);
         add("ledger", "append, read, prove; append-only, without gaps, and every proof holds", LedgerChecker::new);
         add("chat", "post, read, history; all nodes show every message once and in the same order", ChatChecker::new);
         add(
+                "resumed-readers",
+                "post, follow, drain; a reader gets each message once, or learns of a gap",
+                ResumedReadersChecker::new);
+        add("presence", "member, tabs; members and users leave neither early nor never", PresenceChecker::new);
+        add(
                 "config",
-                "set, delete, release, read, layers, history; every committed change appears once,"
-                        + " atomically and in order",
+                "set, delete, release, rollback, read, layers, watch, cut-off, history; every committed change"
+                        + " appears once, atomically and in order",
                 ConfigHistoryChecker::new);
         add(
                 "rollout",

@@ -1,11 +1,12 @@
 package dev.parley.consistency.checker;
 
+import static dev.parley.consistency.checker.HoldRules.token;
+
 import dev.parley.consistency.history.History;
 import dev.parley.consistency.history.Operation;
 import dev.parley.consistency.history.Operations;
 import dev.parley.consistency.history.RealTimeOrder;
 import dev.parley.consistency.json.Json;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,39 +20,38 @@ final class ElectionChecker implements Checker {
 
     @Override
     public Verdict check(History history, SearchLimits limits) {
-        List<Finding> findings = new ArrayList<>();
+        var judgement = new Judgement(Rule.FORMER_LEADER);
         List<Operation> seen = Operations.pair(history).stream()
                 .filter(operation -> operation.ok() && token(operation) > 0)
                 .toList();
-        Operations.byKey(seen).forEach((key, operations) -> check(key, operations, findings));
+        Operations.byKey(seen).values().forEach(operations -> check(operations, judgement));
         long reads = seen.stream().filter(ElectionChecker::isRead).count();
-        return new FencingChecker().check(history, limits).and(Verdict.of(findings, Map.of("seen", Json.of(reads))));
+        return new FencingChecker().check(history, limits).and(judgement.verdict(Map.of("seen", Json.of(reads))));
     }
 
-    private static void check(String key, List<Operation> operations, List<Finding> findings) {
+    private static void check(List<Operation> operations, Judgement judgement) {
         Map<Long, Operation> leaders = new HashMap<>();
         for (Operation operation : operations) {
             Operation other = leaders.putIfAbsent(token(operation), operation);
             if (other != null && !candidate(other).equals(candidate(operation))) {
-                findings.add(new Finding(
+                judgement.report(
                         "two-leaders",
-                        key,
                         "Both " + candidate(other).text() + " and "
                                 + candidate(operation).text() + " were leader with token " + token(operation) + ".",
-                        operation.line(),
-                        other.line()));
+                        operation,
+                        other);
             }
         }
         RealTimeOrder.forEachAfterHighest(operations, ElectionChecker::lowestTokenAfter, (operation, earlier) -> {
-            if (isRead(operation) && token(operation) < lowestTokenAfter(earlier)) {
-                findings.add(new Finding(
-                        "former-leader",
-                        key,
-                        "The leader with token " + token(operation) + " was shown after "
+            if (isRead(operation)) {
+                judgement.apply(
+                        Rule.FORMER_LEADER,
+                        token(operation) >= lowestTokenAfter(earlier),
+                        () -> "The leader with token " + token(operation) + " was shown after "
                                 + (token(earlier) == token(operation)
                                         ? "it had resigned."
                                         : "the leader with token " + token(earlier) + " had been seen."),
-                        operation.line()));
+                        operation);
             }
         });
     }
@@ -63,10 +63,6 @@ final class ElectionChecker implements Checker {
 
     private static boolean isRead(Operation operation) {
         return operation.f().equals("leader");
-    }
-
-    private static long token(Operation operation) {
-        return operation.output().get("token").asLong(0);
     }
 
     private static Json candidate(Operation operation) {

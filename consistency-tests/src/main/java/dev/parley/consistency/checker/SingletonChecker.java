@@ -15,7 +15,7 @@ import java.util.TreeMap;
 /**
  * Decides whether each singleton had one instance at a time, and runs in the end. {@code owner} returns the instance
  * that was shown, {@code act} a write that was accepted with its token, and {@code beats} all accepted heartbeats and
- * whether the singleton runs.
+ * whether the singleton runs. A {@code failover} returns the wait for a heartbeat of a singleton whose node has failed.
  *
  * <p>The token of an instance is the revision at which it was placed, so no search is needed: a write was accepted too
  * late when another instance was placed between its token and its revision.
@@ -61,7 +61,21 @@ public final class SingletonChecker implements Checker {
                             "The singleton did not run again after all faults had ended.",
                             operation.line())));
         });
-        return Verdict.of(findings, Map.of("deeds", Json.of(count[0]), "instances", Json.of(tokens.size())));
+        return Verdict.of(findings, Map.of("deeds", Json.of(count[0]), "instances", Json.of(tokens.size())))
+                .and(failovers(Operations.successful(completed, "failover")));
+    }
+
+    private static Verdict failovers(List<Operation> failovers) {
+        var judgement = new Judgement(Rule.NO_FAILOVER);
+        for (Operation failover : failovers) {
+            judgement.applyDeadline(
+                    Rule.NO_FAILOVER,
+                    failover.output(),
+                    "After the failure of its node " + failover.input().plainText()
+                            + ", a healthy majority did not run the singleton",
+                    failover);
+        }
+        return judgement.verdict(Map.of());
     }
 
     /** Finds writes of one singleton that were accepted from two instances at the same time. */

@@ -14,6 +14,9 @@ import java.util.Map;
  * @param facts numbers and lists for the report, by name
  */
 public record Verdict(Validity answer, List<Finding> findings, Map<String, Json> facts) {
+    /** The fact that says how often each {@link Rule} applied. */
+    public static final String RULES = "rules";
+
     private static final int FINDINGS_MAX = 100;
 
     public Verdict {
@@ -42,6 +45,11 @@ public record Verdict(Validity answer, List<Finding> findings, Map<String, Json>
         return new Verdict(violations.isEmpty() ? Validity.VALID : Validity.INVALID, violations, facts);
     }
 
+    /** Returns how often each {@link Rule} applied, by its kind. */
+    public Map<String, Json> applications() {
+        return facts.getOrDefault(RULES, Json.NULL).members();
+    }
+
     /** The result of two checks together. The findings that decide the answer come first. */
     public Verdict and(Verdict other) {
         boolean otherDecides = other.answer == answer.and(other.answer) && answer != other.answer;
@@ -49,6 +57,13 @@ public record Verdict(Validity answer, List<Finding> findings, Map<String, Json>
         all.addAll(otherDecides ? findings : other.findings);
         Map<String, Json> allFacts = new LinkedHashMap<>(facts);
         allFacts.putAll(other.facts);
+        if (facts.containsKey(RULES)) {
+            Map<String, Json> rules = new LinkedHashMap<>(applications());
+            other.applications()
+                    .forEach((rule, count) ->
+                            rules.merge(rule, count, (own, added) -> Json.of(own.asLong(0) + added.asLong(0))));
+            allFacts.put(RULES, new Json.Obj(rules));
+        }
         return new Verdict(answer.and(other.answer), all, allFacts);
     }
 }

@@ -2,6 +2,7 @@ package dev.parley.consistency.history;
 
 import dev.parley.consistency.json.Json;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * An operation of one client: an invocation with its completion, as far as the history has both.
@@ -70,6 +71,13 @@ public record Operation(
      */
     public Json argument() {
         return input.isNull() && ok() ? output : input;
+    }
+
+    /** Returns how long the client waited for the outcome. There is no such time if the suite found out the outcome at the end of the run. */
+    public OptionalLong latencyNanos() {
+        return invokedNanos < 0 || completedNanos < 0 || result.get("resolved").isTrue()
+                ? OptionalLong.empty()
+                : OptionalLong.of(completedNanos - invokedNanos);
     }
 
     /** The line that stands for the operation in messages: that of its completion, or else of its invocation. */

@@ -63,6 +63,13 @@ public final class Operations {
         return operations;
     }
 
+    /** Returns the operations of this name that took effect. */
+    public static List<Operation> successful(List<Operation> operations, String f) {
+        return operations.stream()
+                .filter(operation -> operation.ok() && operation.f().equals(f))
+                .toList();
+    }
+
     /** The operations of each key, in the order of the first operation of each. */
     public static Map<String, List<Operation>> byKey(List<Operation> operations) {
         Map<String, List<Operation>> keys = new LinkedHashMap<>();

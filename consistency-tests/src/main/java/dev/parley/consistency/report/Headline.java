@@ -1,6 +1,7 @@
 package dev.parley.consistency.report;
 
 import dev.parley.consistency.checker.Finding;
+import dev.parley.consistency.checker.Rule;
 
 /** Says in one sentence which kind of promise was broken, for readers who do not know the names of anomalies. */
 final class Headline {
@@ -51,7 +52,9 @@ final class Headline {
             default ->
                 finding.kind().startsWith("G") || finding.kind().equals("lost-update")
                         ? "No serial order of the transactions explains what they read"
-                        : "A guarantee was violated";
+                        : Rule.ofKind(finding.kind())
+                                .map(rule -> "This promise was broken: " + rule.promise())
+                                .orElse("A guarantee was violated");
         };
     }
 }

@@ -3,6 +3,7 @@ package dev.parley.consistency.report;
 import static dev.parley.consistency.report.Svg.escape;
 
 import dev.parley.consistency.checker.Finding;
+import dev.parley.consistency.checker.Rule;
 import dev.parley.consistency.checker.Validity;
 import dev.parley.consistency.checker.Verdict;
 import dev.parley.consistency.history.History;
@@ -93,6 +94,7 @@ public final class HtmlReport {
                 + section("Over time", legend() + plots.latency() + plots.rate())
                 + "<section class=\"columns\"><div><h2>Operations</h2>" + counts() + "</div><div><h2>Faults</h2>"
                 + faults() + "</div></section>"
+                + rules()
                 + section("The run", facts())
                 + section("History", history())
                 + "</main></body></html>\n";
@@ -174,9 +176,8 @@ public final class HtmlReport {
                     entry.getValue()
                             .forEach(operation -> counts[operation.outcome().ordinal()]++);
                     long[] latencies = entry.getValue().stream()
-                            .filter(operation ->
-                                    operation.ok() && operation.invokedNanos() >= 0 && operation.completedNanos() >= 0)
-                            .mapToLong(operation -> operation.completedNanos() - operation.invokedNanos())
+                            .filter(Operation::ok)
+                            .flatMapToLong(operation -> operation.latencyNanos().stream())
                             .sorted()
                             .toArray();
                     return row(
@@ -213,13 +214,25 @@ public final class HtmlReport {
                                 "", "<table>" + row("th", "from", "to", "fault", "target", "evidence"), "</table>"));
     }
 
+    private String rules() {
+        StringBuilder rows = new StringBuilder();
+        page.verdict().applications().forEach((kind, count) -> {
+            String promise = Rule.ofKind(kind).map(Rule::promise).orElse(kind);
+            rows.append(row("td", promise, count.asLong(0) == 0 ? "not applied" : count.text()));
+        });
+        return rows.isEmpty()
+                ? ""
+                : section("Rules", "<table>" + row("th", "promise", "times judged") + rows + "</table>");
+    }
+
     private String facts() {
         StringBuilder table = new StringBuilder("<table class=\"facts\">");
         page.facts().forEach((name, value) -> table.append(fact(name, value)));
-        page.verdict()
-                .facts()
-                .forEach((name, value) ->
-                        table.append(fact(FACT_LABELS.getOrDefault(name, name.replace('_', ' ')), describe(value))));
+        page.verdict().facts().forEach((name, value) -> {
+            if (!name.equals(Verdict.RULES)) {
+                table.append(fact(FACT_LABELS.getOrDefault(name, name.replace('_', ' ')), describe(value)));
+            }
+        });
         return table.append("</table>").toString();
     }
 

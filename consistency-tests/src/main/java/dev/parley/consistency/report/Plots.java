@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Draws latency and rate over time, with the faults behind them. */
 final class Plots {
@@ -19,7 +20,7 @@ final class Plots {
     /** Where one dot stands for several operations, it must not hide the one that failed or was slow. */
     private static final Comparator<Operation> WORST_LAST = Comparator.comparing(
                     (Operation operation) -> !operation.ok())
-            .thenComparingLong(operation -> operation.completedNanos() - operation.invokedNanos());
+            .thenComparingLong(operation -> operation.latencyNanos().orElse(-1));
 
     private final List<Operation> operations;
     private final List<FaultBand> bands;
@@ -48,8 +49,9 @@ final class Plots {
         for (int i = 0; i < operations.size(); i += every) {
             Operation operation =
                     Collections.max(operations.subList(i, Math.min(i + every, operations.size())), WORST_LAST);
-            if (operation.invokedNanos() >= 0 && operation.completedNanos() >= 0) {
-                double ms = Math.clamp((operation.completedNanos() - operation.invokedNanos()) / 1e6, floor, ceiling);
+            OptionalLong latency = operation.latencyNanos();
+            if (latency.isPresent()) {
+                double ms = Math.clamp(latency.getAsLong() / 1e6, floor, ceiling);
                 svg.dot(
                         x(operation.invokedNanos() / 1e9),
                         y(Math.log10(ms / floor) / Math.log10(ceiling / floor)),

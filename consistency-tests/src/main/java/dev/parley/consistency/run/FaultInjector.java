@@ -185,6 +185,9 @@ final class FaultInjector {
                 && availability.answer() == Validity.VALID
                 && !Faults.canChangeQuorum(context.plan().faults())
                 && context.areReady();
+        if (judged) {
+            context.workload().beforeOutage();
+        }
         isInOutage = true;
         boolean begun = attempt(name, () -> {
             context.recorder().note(name, Json.of("begins"), Map.of());
@@ -219,6 +222,11 @@ final class FaultInjector {
         note(name, "availability", Json.of(availability.answer().toString()));
         if (availability.answer() == Validity.VALID) {
             stallMillis.add(Json.of(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos)));
+            fault.victims().stream()
+                    .filter(context.cluster().machines()::contains)
+                    .flatMap(victim ->
+                            context.workload().duringOutage(context.client(victim), majority.getFirst()).stream())
+                    .forEach(check -> context.clients().perform(check.call(), check.node()));
         }
     }
 

@@ -64,6 +64,13 @@ final class Setups {
         return Setup.disturbed(bed.nodes(3, Map.of()), "kill", new ProcessFault(Signal.KILL, ProcessFault.Targets.ONE));
     }
 
+    static Setup isolatedNode(TestBed bed) {
+        return Setup.disturbed(
+                bed.containers(3, Map.of()),
+                "partition-one",
+                Faults.named("partition-one").orElseThrow());
+    }
+
     static Setup stalledLog(TestBed bed) {
         return Setup.disturbed(
                 bed.nodesWithDiskDelays(3, Map.of(), false),

@@ -105,6 +105,14 @@ public final class Variants {
                     "writes from replaced singleton instances are accepted",
                     listed("late-instances", "singleton", SHORT, 12, 200, Setups::threeNodes)),
             variant(
+                    "stranded-singleton",
+                    "a singleton waits for its failed node to return",
+                    listed("killed-host", "singleton", Duration.ofSeconds(1), 4, 50, Setups::killedNode)),
+            variant(
+                    "stranded-watchers",
+                    "a node without a quorum keeps its watchers",
+                    listed("cut-off-watcher", "config", Duration.ofSeconds(1), 4, 30, Setups::isolatedNode)),
+            variant(
                     "reused-token",
                     "a callback's successor gets the fencing token of its predecessor",
                     listed("paused-worker", "callback", Duration.ofSeconds(8), 6, 120, Setups::pausedWorker)),

@@ -6,31 +6,49 @@ import dev.parley.consistency.client.ConfigHistory;
 import dev.parley.consistency.client.NodeClient;
 import dev.parley.consistency.client.Reply;
 import dev.parley.consistency.json.Json;
+import dev.parley.consistency.workload.ConfigWatches.Form;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 /**
  * Changes a few paths in three layers of one application, through every node and often with less time than the votes take. Each release spans several
  * layers. Finds changes that are committed after they were refused, without a majority, in part or out of order, nodes that do not show them, and reads of
- * all layers that show half a release. The comment of each change is its number, so that the history of every node tells which changes were committed.
+ * all layers that show half a release. Some changes have preconditions, rollbacks race with the other changes, and watches follow them all.
+ * The comment of each change is its number, so that the history of every node tells which changes were committed.
  * The author cannot carry the number, because access control replaces the author with the name of the user.
  */
 public final class ConfigWorkload implements Workload {
     static final String GUARANTEE =
-            "configuration changes need a majority, and all nodes apply them atomically and in order";
+            "configuration changes need a majority, are atomic and serializable, and reach every watch in order";
 
     private static final List<String> LAYERS = List.of("_base", "prod", "eu");
     private static final int PATHS_PER_LAYER = 2;
+    private static final int RECENT_CHANGES = 8;
     private static final Map<String, String> JSON = Map.of("Content-Type", "application/json");
 
     private final String application;
     private final String prefix;
     private final AtomicLong changes = new AtomicLong();
+
+    /** The revision of the last acknowledged put to each path, or 0 after a deletion. Other clients' changes make it stale, as intended. */
+    private final Map<String, Long> modRevisions = new ConcurrentHashMap<>();
+
+    private final ConcurrentSkipListSet<Long> committed = new ConcurrentSkipListSet<>();
+    private final AtomicBoolean hasJudgedCutOff = new AtomicBoolean();
+    private volatile long firstRevision = 1;
+    private volatile Optional<ConfigWatches> watches = Optional.empty();
 
     public ConfigWorkload(String prefix) {
         this.application = prefix;
@@ -38,16 +56,29 @@ public final class ConfigWorkload implements Workload {
     }
 
     @Override
+    public boolean prepare(List<NodeClient> nodes) {
+        Optional<Long> newest = ConfigHistory.newest(nodes.getFirst(), prefix);
+        if (newest.isPresent()) {
+            firstRevision = newest.get() + 1;
+            watches = Optional.of(new ConfigWatches(prefix, nodes.getFirst().credentials()));
+        }
+        return newest.isPresent();
+    }
+
+    @Override
     public Call next(int client, Random random) {
         String path = pathIn(LAYERS.get(random.nextInt(LAYERS.size())), random);
         String asked = "?timeout=" + (100 + random.nextInt(random.nextInt(3) == 0 ? 1_900 : 300)) + "ms&quorum="
                 + (random.nextInt(3) == 0 ? "all" : "majority");
-        return switch (random.nextInt(9)) {
+        boolean isConditional = random.nextInt(3) == 0;
+        return switch (random.nextInt(12)) {
             case 0 -> new Call("read", path, Json.NULL, node -> read(node, path));
             case 1, 2 -> new Call("layers", "", Json.NULL, this::layers);
-            case 3 -> delete(path, asked);
-            case 4, 5 -> release(random, asked);
-            default -> set(path, asked);
+            case 3 -> single("delete", path, asked, isConditional);
+            case 4, 5 -> release(random, asked, isConditional);
+            case 6 -> rollback(recentRevision(random), asked);
+            case 7 -> watch(random);
+            default -> single("set", path, asked, isConditional);
         };
     }
 
@@ -55,24 +86,34 @@ public final class ConfigWorkload implements Workload {
         return prefix + layer + "/" + random.nextInt(PATHS_PER_LAYER);
     }
 
+    /** Returns the revision of one of the last changes, or the revision before the run. */
+    private long recentRevision(Random random) {
+        return committed.descendingSet().stream()
+                .skip(random.nextInt(RECENT_CHANGES))
+                .findFirst()
+                .orElse(firstRevision - 1);
+    }
+
     private static String url(String path) {
         return NodeClient.key(path).replace("/v1/kv/", "/v1/config/");
     }
 
-    private Call set(String path, String asked) {
+    private Call single(String f, String path, String asked, boolean isConditional) {
         Json number = Json.of(changes.incrementAndGet());
+        boolean isSet = f.equals("set");
+        Map<String, Json> input = input(number, Map.of(path, isSet ? number : Json.NULL));
+        Map<String, String> headers = new HashMap<>(JSON);
+        long expected = modRevisions.getOrDefault(path, 0L);
+        if (isConditional && (isSet || expected > 0)) {
+            input.put("if_revision", Json.of(expected));
+            headers.putAll(ParleyStore.condition(new Store.Item(Json.NULL, expected, 0)));
+        }
         String target = url(path) + asked + "&comment=" + number.text();
-        return change("set", number, Map.of(path, number), "PUT", target, number.text());
-    }
-
-    private Call delete(String path, String asked) {
-        Json number = Json.of(changes.incrementAndGet());
-        String target = url(path) + asked + "&comment=" + number.text();
-        return change("delete", number, Map.of(path, Json.NULL), "DELETE", target, "");
+        return change(f, input, node -> node.send(isSet ? "PUT" : "DELETE", target, headers, number.text()));
     }
 
     /** Deletes a path in one layer and sets a path in each of the others, as one change. */
-    private Call release(Random random, String asked) {
+    private Call release(Random random, String asked, boolean isConditional) {
         Json number = Json.of(changes.incrementAndGet());
         String shrinking = LAYERS.get(random.nextInt(LAYERS.size()));
         Map<String, Json> values = new LinkedHashMap<>();
@@ -84,18 +125,73 @@ public final class ConfigWorkload implements Workload {
                 value.isNull()
                         ? Map.of("path", Json.of(at), "delete", Json.of(true))
                         : Map.of("path", Json.of(at), "value", value))));
-        Json body = Store.object(Map.of("changes", new Json.Array(steps), "comment", Json.of(number.text())));
-        return change("release", number, values, "POST", "/v1/config-releases" + asked, body.text());
+        Map<String, Json> input = input(number, values);
+        Map<String, Json> body = new HashMap<>(Map.of("changes", new Json.Array(steps)));
+        Json since = Json.of(recentRevision(random));
+        if (isConditional) {
+            Json layer = Json.of(prefix + shrinking + "/");
+            input.putAll(Map.of("unchanged", layer, "since", since));
+            body.put("unchanged", Store.object(Map.of("prefixes", Json.array(layer), "since", since)));
+        }
+        return post("release", input, "/v1/config-releases" + asked, number, body);
     }
 
-    private static Call change(
-            String f, Json number, Map<String, Json> values, String method, String target, String body) {
-        Json change = Store.object(Map.of("change", number, "values", Store.object(values)));
+    private Call rollback(long revision, String asked) {
+        Json number = Json.of(changes.incrementAndGet());
+        Map<String, Json> input = input(number, Map.of());
+        input.put("to", Json.of(revision));
+        Map<String, Json> body = new HashMap<>(Map.of("prefix", Json.of(prefix), "revision", Json.of(revision)));
+        return post("rollback", input, "/v1/config-rollbacks" + asked, number, body);
+    }
+
+    private static Map<String, Json> input(Json number, Map<String, Json> values) {
+        return new TreeMap<>(Map.of("change", number, "values", Store.object(values)));
+    }
+
+    private Call post(String f, Map<String, Json> input, String target, Json number, Map<String, Json> body) {
+        body.put("comment", Json.of(number.text()));
+        String text = Store.object(body).text();
+        return change(f, input, node -> node.send("POST", target, JSON, text));
+    }
+
+    private Call change(String f, Map<String, Json> input, Function<NodeClient, Reply> request) {
+        Json change = Store.object(input);
         return new Call(f, "", change, node -> {
-            Reply reply = node.send(method, target, JSON, body);
+            Reply reply = request.apply(node);
             Completion completion = Completion.ofWrite(reply, change);
-            return reply.success() ? voted(node, reply, completion.with("revision", revision(reply))) : completion;
+            // A rollback that finds nothing to restore proposes nothing.
+            if (!reply.success()
+                    || f.equals("rollback") && reply.member("proposal").isNull()) {
+                return completion;
+            }
+            long revision = revision(reply).asLong(0);
+            committed.add(revision);
+            change.get("values")
+                    .members()
+                    .forEach((path, value) -> modRevisions.put(path, value.isNull() ? 0 : revision));
+            return voted(node, reply, completion.with("revision", revision(reply)));
         });
+    }
+
+    private Call watch(Random random) {
+        Form form = Form.values()[random.nextInt(Form.values().length)];
+        long from = recentRevision(random) + 1;
+        return new Call("watch", "", Json.of(form.name().toLowerCase(Locale.ROOT)), node -> watches.orElseThrow()
+                .watch(node, form, from));
+    }
+
+    /** A node takes 20 s to send its watchers away, so a run waits for that only once. */
+    @Override
+    public List<OutageCheck> duringOutage(NodeClient victim, NodeClient survivor) {
+        if (hasJudgedCutOff.get() || victim.send("GET", "/livez").status() != 200) {
+            return List.of();
+        }
+        Call cutOff = new Call("cut-off", "", Json.of(victim.name()), node -> {
+            Map<String, Json> wait = watches.orElseThrow().awaitEnd(node, firstRevision);
+            hasJudgedCutOff.set(!Json.of(0).equals(wait.get("healthy_ms")));
+            return Completion.ok(Store.object(wait));
+        });
+        return List.of(new OutageCheck(cutOff, victim));
     }
 
     private static Json revision(Reply reply) {
@@ -143,7 +239,20 @@ public final class ConfigWorkload implements Workload {
 
     @Override
     public List<Call> lastReads() {
-        return List.of(new Call("history", "", Json.NULL, this::history));
+        return List.of(
+                new Call("history", "", Json.NULL, this::history),
+                new Call("watch", "", Json.of("all"), this::watchAll));
+    }
+
+    private Completion watchAll(NodeClient node) {
+        Optional<List<Json>> history = ConfigHistory.read(node, prefix).filter(items -> !items.isEmpty());
+        if (history.isEmpty()) {
+            return Completion.fail(Json.NULL, "the node did not return any change");
+        }
+        long newest = history.get().getLast().get("revision").asLong(0);
+        long from =
+                Math.max(firstRevision, ConfigHistory.compacted(node, prefix).orElse(0L) + 1);
+        return watches.orElseThrow().watchThrough(node, from, newest);
     }
 
     /** Everything that was committed, and the revision up to which something may be missing. */
@@ -181,5 +290,10 @@ public final class ConfigWorkload implements Workload {
     @Override
     public Checker checker() {
         return Checkers.named("config").orElseThrow();
+    }
+
+    @Override
+    public void close() {
+        watches.ifPresent(ConfigWatches::close);
     }
 }

@@ -60,8 +60,9 @@ final class ElectionWorkload implements Workload {
                 revisions.add(written.revision());
             }
         }
-        boolean resigned = term.get().release();
         Map<String, Json> result = new LinkedHashMap<>();
+        result.put("held", term.get().heldUntilNow());
+        boolean resigned = term.get().release();
         result.put("candidate", Json.of(candidate));
         result.put("token", Json.of(term.get().token()));
         result.put("revisions", new Json.Array(revisions));

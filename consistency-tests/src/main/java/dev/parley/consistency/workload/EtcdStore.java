@@ -196,6 +196,14 @@ record EtcdStore(NodeClient node) implements Store {
                 : session;
     }
 
+    @Override
+    public Optional<String> leader() {
+        Json status = call("maintenance/status", Map.of()).json();
+        return Optional.of(status.get("leader").asText())
+                .filter(leader -> !leader.isEmpty())
+                .map(leader -> leader + " " + status.get("raftTerm").asText());
+    }
+
     // -- leases ---------------------------------------------------------------------------------------------------
 
     @Override
@@ -228,6 +236,7 @@ record EtcdStore(NodeClient node) implements Store {
     /** Locks of etcd have no owner but their lease. */
     @Override
     public Optional<Hold> lock(String name, String owner) {
+        long sent = System.nanoTime();
         return grant(EtcdHold.TTL).result().flatMap(lease -> {
             Reply reply = call("lock/lock", Map.of("name", EtcdMessages.bytes(name), "lease", Json.of(lease)));
             if (!reply.success()) {
@@ -235,7 +244,7 @@ record EtcdStore(NodeClient node) implements Store {
                 return Optional.empty();
             }
             long token = EtcdMessages.number(reply.member("header").get("revision"));
-            return Optional.of(new EtcdHold(this, EtcdMessages.text(reply.member("key")), token));
+            return Optional.of(new EtcdHold(this, EtcdMessages.text(reply.member("key")), token, Timing.since(sent)));
         });
     }
 
@@ -244,7 +253,7 @@ record EtcdStore(NodeClient node) implements Store {
      *
      * @param token the revision at which the client had the lock, because its key may be older than the hold before
      */
-    private record EtcdHold(EtcdStore store, String lock, long token) implements Hold {
+    private record EtcdHold(EtcdStore store, String lock, long token, Timing timing) implements Hold {
         /** The shortest lease that nodes grant by this API. */
         static final Duration TTL = Duration.ofSeconds(2);
 

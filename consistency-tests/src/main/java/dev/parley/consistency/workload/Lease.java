@@ -8,17 +8,28 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A lock of Parley, or the term of an elected leader, with a lease of 1 s.
+ * A lock of Parley, permits of a semaphore, or the term of an elected leader, with a lease of 1 s.
  *
- * @param path the URL path of the lock or the election
+ * @param path the URL path of the lock, the semaphore or the election
  * @param fence the name before the token in the header {@code Parley-Fence}
  */
-record Lease(NodeClient node, String path, String fence, long token) implements Store.Hold {
+record Lease(NodeClient node, String path, String fence, long token, Store.Timing timing) implements Store.Hold {
     private static final Map<String, String> JSON = Map.of("Content-Type", "application/json");
     private static final String TERMS = "\",\"ttl\":\"1s\",\"wait\":\"2s\"";
 
     static Optional<Store.Hold> acquire(NodeClient node, String lock, String owner) {
         return taken(node, "/v1/locks/" + lock, lock, "{\"owner\":\"" + owner + TERMS + "}");
+    }
+
+    /** As {@link #acquire}, in the mode {@code shared}. */
+    static Optional<Store.Hold> share(NodeClient node, String lock, String owner) {
+        return taken(node, "/v1/locks/" + lock, lock, "{\"owner\":\"" + owner + TERMS + ",\"mode\":\"shared\"}");
+    }
+
+    /** As {@link #acquire}, for some permits of a semaphore. */
+    static Optional<Store.Hold> permits(NodeClient node, String semaphore, String owner, int permits, int limit) {
+        String body = "{\"owner\":\"" + owner + TERMS + ",\"permits\":" + permits + ",\"limit\":" + limit + "}";
+        return taken(node, "/v1/semaphores/" + semaphore, "semaphore/" + semaphore, body);
     }
 
     /** As {@link #acquire}, for the leadership of an election. */
@@ -28,9 +39,10 @@ record Lease(NodeClient node, String path, String fence, long token) implements 
     }
 
     private static Optional<Store.Hold> taken(NodeClient node, String path, String fence, String body) {
+        long sent = System.nanoTime();
         Reply reply = node.send("POST", path, JSON, body);
         return reply.success()
-                ? Optional.of(new Lease(node, path, fence, reply.member("token").asLong(0)))
+                ? Optional.of(new Lease(node, path, fence, reply.member("token").asLong(0), Store.Timing.since(sent)))
                 : Optional.empty();
     }
 

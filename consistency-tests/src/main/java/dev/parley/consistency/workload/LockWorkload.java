@@ -51,8 +51,9 @@ final class LockWorkload implements Workload {
                 revisions.add(written.revision());
             }
         }
-        held.get().release();
         Map<String, Json> result = new LinkedHashMap<>();
+        result.put("held", held.get().heldUntilNow());
+        held.get().release();
         result.put("token", Json.of(held.get().token()));
         result.put("revisions", new Json.Array(revisions));
         return Completion.ok(new Json.Obj(result));

@@ -147,6 +147,12 @@ record ParleyStore(NodeClient node) implements Store {
     }
 
     @Override
+    public Optional<String> leader() {
+        return Optional.of(node.send("GET", "/v1/leader").member("epoch").asText())
+                .filter(epoch -> !epoch.isEmpty());
+    }
+
+    @Override
     public Read<String> grant(Duration ttl) {
         Reply reply = node.send("POST", "/v1/leases", JSON, "{\"ttl\":\"" + ttl.toSeconds() + "s\"}");
         return new Read<>(Optional.of(reply.member("id").asText()).filter(id -> !id.isEmpty()), reply.describe());

@@ -7,28 +7,40 @@ import dev.parley.consistency.client.NodeClient;
 import dev.parley.consistency.client.Reply;
 import dev.parley.consistency.cluster.Polling;
 import dev.parley.consistency.json.Json;
+import dev.parley.consistency.workload.HealthyTime.Observation;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Singletons send heartbeats while they are moved and restarted. Clients ask which node runs them, and write under the token they were shown, some of them up
  * to 1.5 s later. Finds two instances whose writes are accepted at once, instances shown out of order, and singletons that do not run again.
+ * In a run with faults, each node also has one singleton that no client steers, which must move while that node is away.
  */
 final class SingletonWorkload implements Workload {
-    static final String GUARANTEE = "each singleton has at most one instance at a time, and is running at the end";
+    static final String GUARANTEE = "each singleton has at most one instance at a time, and moves when its node fails";
 
     private static final int SINGLETONS = 4;
     private static final Duration INTERVAL = Duration.ofMillis(100);
     private static final Duration BACK_WITHIN = Duration.ofSeconds(60);
     private static final int PAUSE_MILLIS_MAX = 1_500;
 
+    private static final Duration RESIDENT_INTERVAL = Duration.ofMillis(500);
+    private static final Duration MOVED_WITHIN = Duration.ofSeconds(10);
+
     private final String prefix;
-    private Optional<NodeClient> prepared = Optional.empty();
+
+    /** The nodes whose resident singleton has been registered, and whether it ran there before the current fault. */
+    private final Map<String, Boolean> residents = new ConcurrentHashMap<>();
+
+    private List<NodeClient> nodes = List.of();
 
     SingletonWorkload(String prefix) {
         this.prefix = prefix + "-singleton-";
@@ -41,10 +53,57 @@ final class SingletonWorkload implements Workload {
     }
 
     @Override
-    public boolean prepare(List<NodeClient> nodes) {
+    public boolean prepare(List<NodeClient> all) {
+        nodes = all;
         NodeClient node = nodes.getFirst();
-        prepared = Optional.of(node);
         return names().stream().allMatch(name -> Heartbeats.register(node, name, INTERVAL));
+    }
+
+    private String residentOf(String node) {
+        return prefix + "on-" + node;
+    }
+
+    @Override
+    public void beforeOutage() {
+        for (NodeClient node : nodes) {
+            String name = residentOf(node.name());
+            if (Heartbeats.register(node, name, RESIDENT_INTERVAL)) {
+                Polling.await(() -> isRunning(node, name), MOVED_WITHIN);
+            }
+            String target = Store.object(Map.of("node", Json.of(node.name()))).text();
+            boolean isHome = isAtHome(node)
+                    || node.send("POST", "/v1/processes/" + name + ":migrate", Map.of(), target)
+                                    .success()
+                            && Polling.await(() -> isAtHome(node), MOVED_WITHIN);
+            residents.put(node.name(), isHome);
+        }
+    }
+
+    private boolean isAtHome(NodeClient node) {
+        Json singleton =
+                node.send("GET", "/v1/singletons/" + residentOf(node.name())).json();
+        return singleton.get("state").asText().equals("running")
+                && singleton.get("node").asText().equals(node.name());
+    }
+
+    @Override
+    public List<OutageCheck> duringOutage(NodeClient victim, NodeClient survivor) {
+        String name = residentOf(victim.name());
+        Call failover = new Call("failover", name, Json.of(victim.name()), node -> awaitHeartbeat(node, name));
+        return residents.getOrDefault(victim.name(), false) ? List.of(new OutageCheck(failover, survivor)) : List.of();
+    }
+
+    /** Any node may send the heartbeats, because a victim whose disk stalls can go on for a while. */
+    private Completion awaitHeartbeat(NodeClient node, String name) {
+        Store store = Store.of(node);
+        Set<Long> revisions = new HashSet<>();
+        return Completion.ok(Store.object(HealthyTime.await(() -> Observation.of(
+                store.get(Heartbeats.key(name)).result().map(beat -> {
+                    revisions.add(beat.revision());
+                    // One heartbeat may have been under way when the node failed.
+                    return revisions.size() > 2;
+                }),
+                () -> HealthyTime.ofCluster(store, prefix + "health")))));
     }
 
     @Override
@@ -89,7 +148,7 @@ final class SingletonWorkload implements Workload {
         }
         LockSupport.parkNanos(Duration.ofMillis(pauseMillis).toNanos());
         Reply reply = ParleyStore.put(
-                node, "acts/" + name, Json.of(token), Map.of("Parley-Fence", "process/" + name + ":" + token));
+                node, name + "/acts", Json.of(token), Map.of("Parley-Fence", "process/" + name + ":" + token));
         Write write = new Write(
                 reply.member("revision").asLong(0), token, owner.get("node").asText());
         return Completion.ok(Store.object(Map.of("deeds", json(reply.success() ? List.of(write) : List.of()))));
@@ -146,6 +205,18 @@ final class SingletonWorkload implements Workload {
     /** Removes the singletons, because other runs may follow on the same cluster. */
     @Override
     public void close() {
-        prepared.ifPresent(node -> names().forEach(name -> node.send("DELETE", "/v1/processes/" + name)));
+        if (nodes.isEmpty()) {
+            return;
+        }
+        Stream.concat(names().stream(), residents.keySet().stream().map(this::residentOf))
+                // Any node may be down, and a singleton that stays would write for ever.
+                .filter(name -> nodes.stream().noneMatch(node -> remove(node, name)))
+                .forEach(name -> System.err.println(
+                        "No node confirmed the removal of a singleton. Remove it with: parley process rm " + name));
+    }
+
+    private static boolean remove(NodeClient node, String name) {
+        Reply reply = node.send("DELETE", "/v1/processes/" + name);
+        return reply.success() || reply.status() == 404;
     }
 }

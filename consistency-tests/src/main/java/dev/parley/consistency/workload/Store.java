@@ -148,6 +148,9 @@ interface Store {
     EventStream.Session watch(
             EventStream streams, String prefix, long from, boolean otherForm, Duration time, long until);
 
+    /** Returns a text that changes with each new leader of the cluster; nothing if the node names no leader. */
+    Optional<String> leader();
+
     // -- leases ---------------------------------------------------------------------------------------------------
 
     /** Whether a lease that was to be renewed is there. */
@@ -172,6 +175,12 @@ interface Store {
     /** Acquires a lock. When no answer came, the client may hold the lock all the same until the lease ends, but does nothing with it. */
     Optional<Hold> lock(String name, String owner);
 
+    record Timing(long sent, long granted) {
+        static Timing since(long sent) {
+            return new Timing(sent, System.nanoTime());
+        }
+    }
+
     /** A lock that a client holds until its lease ends. */
     interface Hold {
         /** Greater than those of all former holders, and less than the revision of any write under this hold. */
@@ -185,6 +194,15 @@ interface Store {
 
         /** Returns whether the node confirmed the release. */
         boolean release();
+
+        /** When the request for this hold was sent and when its grant arrived, by {@link System#nanoTime}. */
+        Timing timing();
+
+        /** Returns the period in which the client has certainly held the lock. Call it before {@link #release}. */
+        default Json heldUntilNow() {
+            long until = Math.min(System.nanoTime(), timing().sent() + ttl().toNanos());
+            return object(Map.of("from", Json.of(timing().granted()), "until", Json.of(until)));
+        }
 
         /** Does nothing for up to 1.5 s longer than the lease lasts, as a client does during a long garbage collection. */
         default void outlast(Random random) {

@@ -36,6 +36,17 @@ public interface Workload extends AutoCloseable {
      */
     Call next(int client, Random random);
 
+    /** Prepares what {@link #duringOutage} needs. It is called while all nodes are ready, before a fault whose victims are still unknown. */
+    default void beforeOutage() {}
+
+    /** Returns operations that judge the outage of one node while the majority accepts writes. The fault lasts until they have ended. */
+    default List<OutageCheck> duringOutage(NodeClient victim, NodeClient survivor) {
+        return List.of();
+    }
+
+    /** An operation with the node that it must ask. */
+    record OutageCheck(Call call, NodeClient node) {}
+
     /** Returns what is read through every node after all faults have ended. */
     List<Call> lastReads();
 

@@ -83,6 +83,9 @@ public final class Workloads {
         add(DISASTER, DisasterWorkload.GUARANTEE, DisasterWorkload::new);
         add("callback", ServiceWorkload.CALLBACK_GUARANTEE, ServiceWorkload::callback);
         add("cron", ServiceWorkload.CRON_GUARANTEE, ServiceWorkload::cron);
+        add("semaphore", SemaphoreWorkload.GUARANTEE, SemaphoreWorkload::new);
+        add("resumed-readers", ResumedReadersWorkload.GUARANTEE, ResumedReadersWorkload::new);
+        add("presence", PresenceWorkload.GUARANTEE, PresenceWorkload::new);
     }
 
     private Workloads() {}

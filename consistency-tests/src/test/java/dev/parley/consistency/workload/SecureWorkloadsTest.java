@@ -1,17 +1,25 @@
 package dev.parley.consistency.workload;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.consistency.checker.Validity;
 import dev.parley.consistency.checker.Verdict;
 import dev.parley.consistency.cluster.Cluster;
+import dev.parley.consistency.cluster.ClusterCredentials;
+import dev.parley.consistency.cluster.ClusterException;
 import dev.parley.consistency.cluster.Docker;
+import dev.parley.consistency.cluster.Endpoints;
+import dev.parley.consistency.cluster.Machine;
 import dev.parley.consistency.cluster.NodeBuild;
 import dev.parley.consistency.run.Plan;
 import dev.parley.consistency.run.Runner;
 import dev.parley.consistency.run.Steps;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +41,25 @@ class SecureWorkloadsTest {
         try (Cluster cluster = Docker.withVolumes(secureNode, directory.resolve("nodes"))) {
             assertValid(cluster, "backup", OPERATIONS_FOR_ONE_BACKUP);
             assertValid(cluster, "config", 400);
+
+            Machine node = cluster.machines().getFirst();
+            Map<String, String> variables = new HashMap<>(node.credentials().environment());
+            assertValid(borrowed(node, variables), "presence", 24);
+            variables.remove("PARLEY_ACCESS_FILE");
+            assertRefused(borrowed(node, variables), "set PARLEY_ACCESS_FILE");
+            assertRefused(borrowed(node, Map.of()), "set PARLEY_CA_FILE");
+            URI plain = URI.create(node.url().toString().replace("https", "http"));
+            assertRefused(new Endpoints(List.of(plain)), "requires TLS");
         }
+    }
+
+    private static Cluster borrowed(Machine node, Map<String, String> variables) {
+        return new Endpoints(List.of(node.url()), ClusterCredentials.fromEnvironment(variables));
+    }
+
+    private static void assertRefused(Cluster cluster, String remedy) {
+        var refusal = assertThrows(ClusterException.class, () -> assertValid(cluster, "set", 1));
+        assertTrue(refusal.getMessage().contains(remedy), refusal.getMessage());
     }
 
     private static void assertValid(Cluster cluster, String workload, int operations) throws InterruptedException {

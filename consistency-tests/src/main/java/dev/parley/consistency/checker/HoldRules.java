@@ -1,0 +1,79 @@
+package dev.parley.consistency.checker;
+
+import dev.parley.consistency.history.Operation;
+import dev.parley.consistency.history.RealTimeOrder;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+
+/**
+ * The rules in time for the successful {@code hold} operations of one lock, election or semaphore.
+ *
+ * <p>A hold returns its {@code token} and may return the period in which the client certainly {@code held} it: {@code from} the receipt of
+ * the grant {@code until} the sending of the release, but no longer than the TTL from the sending of the request. A slow client or node
+ * only shortens that period, so the rule is safe on a busy machine. A hold takes {@code permits} out of a {@code limit}; both default to 1.
+ */
+final class HoldRules {
+    private record Boundary(long nanos, boolean isStart, Operation hold) {}
+
+    private HoldRules() {}
+
+    static void check(List<Operation> holds, Judgement judgement) {
+        RealTimeOrder.forEachAfterHighest(
+                holds,
+                HoldRules::token,
+                (hold, earlier) -> judgement.apply(
+                        Rule.TOKEN_ORDER,
+                        token(hold) > token(earlier),
+                        () -> "Token " + token(hold) + " was requested after token " + token(earlier)
+                                + " had been granted.",
+                        hold,
+                        earlier));
+        checkOverlaps(holds, judgement);
+    }
+
+    private static void checkOverlaps(List<Operation> holds, Judgement judgement) {
+        SequencedMap<Integer, Operation> current = new LinkedHashMap<>();
+        long taken = 0;
+        for (Boundary boundary : boundaries(holds)) {
+            Operation hold = boundary.hold();
+            long permits = hold.output().get("permits").asLong(1);
+            if (!boundary.isStart()) {
+                current.remove(hold.id());
+                taken -= permits;
+                continue;
+            }
+            Operation oldest = current.isEmpty() ? hold : current.firstEntry().getValue();
+            current.put(hold.id(), hold);
+            taken += permits;
+            judgement.apply(
+                    Rule.OVERLAPPING_HOLDS,
+                    taken <= hold.output().get("limit").asLong(1),
+                    () -> "Token " + token(hold) + " was granted although there was no room: the holder of token "
+                            + token(oldest) + " had not released it, and its lease had not run out.",
+                    hold,
+                    oldest);
+        }
+    }
+
+    /** Returns the starts and ends in the order of time. A period that ends at a moment does not overlap one that starts then. */
+    private static List<Boundary> boundaries(List<Operation> holds) {
+        List<Boundary> boundaries = new ArrayList<>();
+        for (Operation hold : holds) {
+            long from = hold.output().get("held").get("from").asLong(0);
+            long until = hold.output().get("held").get("until").asLong(0);
+            if (from < until) {
+                boundaries.add(new Boundary(from, true, hold));
+                boundaries.add(new Boundary(until, false, hold));
+            }
+        }
+        boundaries.sort(Comparator.comparingLong(Boundary::nanos).thenComparing(Boundary::isStart));
+        return boundaries;
+    }
+
+    static long token(Operation hold) {
+        return hold.output().get("token").asLong(0);
+    }
+}

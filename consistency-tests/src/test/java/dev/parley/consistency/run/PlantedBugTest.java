@@ -1,0 +1,156 @@
+package dev.parley.consistency.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.parley.consistency.checker.Finding;
+import dev.parley.consistency.checker.Rule;
+import dev.parley.consistency.checker.Validity;
+import dev.parley.consistency.checker.Verdict;
+import dev.parley.consistency.client.MachineProbe;
+import dev.parley.consistency.cluster.Cluster;
+import dev.parley.consistency.cluster.LocalProcesses;
+import dev.parley.consistency.cluster.NodeBuild;
+import dev.parley.consistency.cluster.Polling;
+import dev.parley.consistency.json.Json;
+import dev.parley.consistency.json.JsonParser;
+import dev.parley.consistency.run.LyingProxy.Lie;
+import dev.parley.consistency.scenario.Variants;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Whole runs against a real node behind a proxy. An honest proxy is valid, and each planted bug breaks the rule that is made for it. */
+@Tag("extended")
+@Execution(ExecutionMode.CONCURRENT)
+class PlantedBugTest {
+    private static final Path JAR = Path.of("../http/target/parley.jar").toAbsolutePath();
+    private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
+    private static final int CLIENTS = 6;
+
+    /** A run ends after a number of operations, because too little happens in a fixed time on a busy machine. */
+    private static final Map<String, Integer> OPERATIONS = Map.of(
+            "lease",
+            18,
+            "lock",
+            24,
+            "election",
+            60,
+            "semaphore",
+            90,
+            "config",
+            150,
+            "resumed-readers",
+            120,
+            "presence",
+            12);
+
+    /** Whether a bug shows depends on which operations meet, so a conviction may take several short runs. */
+    private static final int RUNS_MAX = 8;
+
+    /** Only a node can break these rules, so {@code consistency convict} has their bugs. */
+    private static final Map<Rule, String> VARIANTS =
+            Map.of(Rule.NO_FAILOVER, "stranded-singleton", Rule.STRANDED_WATCH, "stranded-watchers");
+
+    private static Cluster cluster;
+
+    @BeforeAll
+    static void startNode(@TempDir Path directory) {
+        cluster = new LocalProcesses(NodeBuild.right(JAVA, JAR), 1, directory.resolve("nodes"), Map.of());
+        Polling.require(() -> MachineProbe.areReady(cluster.machines()), TestContext.READY_WITHIN, "no node was ready");
+    }
+
+    @AfterAll
+    static void stopNode() {
+        cluster.close();
+    }
+
+    private static Verdict run(String workload, Lie lie, int endpoints, int operations, long seed) throws Exception {
+        try (var proxy = new LyingProxy(cluster.machines().getFirst(), lie)) {
+            Duration patience = Duration.ofMinutes(2);
+            var plan = new Plan(workload, List.of(), patience, CLIENTS, 200, seed, patience, operations);
+            return StubRuns.run(Collections.nCopies(endpoints, proxy.url()), plan)
+                    .verdict();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.parley.consistency.run.PlantedBug#all")
+    void aPlantedBugIsConvicted(PlantedBug bug) throws Exception {
+        int endpoints = bug.kind().equals("diverged") ? 2 : 1;
+        // Each operation that meets such a bug waits until the deadline.
+        int operations = bug.kind().startsWith("endless") && !bug.workload().equals("semaphore")
+                ? CLIENTS
+                : OPERATIONS.get(bug.workload());
+        List<Finding> findings = List.of();
+        for (int seed = 0; seed < RUNS_MAX; seed++) {
+            Verdict verdict = run(bug.workload(), bug.lie(), endpoints, operations, seed);
+            findings = verdict.findings();
+            if (findings.stream().anyMatch(finding -> finding.kind().equals(bug.kind()))) {
+                assertEquals(Validity.INVALID, verdict.answer());
+                return;
+            }
+        }
+        throw new AssertionError("no run found " + bug.kind() + "; the last one found " + findings);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lease", "lock", "election", "semaphore", "config", "resumed-readers", "presence"})
+    void anHonestNodeIsValid(String workload) throws Exception {
+        Verdict verdict = run(workload, Lie.NONE, 2, 3 * OPERATIONS.get(workload), 11);
+
+        assertEquals(Validity.VALID, verdict.answer(), () -> verdict.findings().toString());
+    }
+
+    @Test
+    void aCompactedHistoryOfTheConfigurationIsValid() throws Exception {
+        var compacted = new AtomicLong();
+        Lie compaction = Lie.response("GET /v1/config-history.*", sent -> {
+            if (sent.target.endsWith("&before=1")) {
+                sent.status = compacted.get() == 0 ? sent.status : 410;
+                sent.response = "{\"compacted_revision\":" + compacted + "}";
+                return;
+            }
+            List<Json> items = JsonParser.parse(sent.response).get("items").items();
+            compacted.compareAndSet(
+                    0, items.get(items.size() / 2).get("revision").asLong(0));
+            List<Json> kept = items.stream()
+                    .filter(item -> item.get("revision").asLong(0) >= compacted.get())
+                    .toList();
+            sent.response = new Json.Obj(Map.of("items", new Json.Array(kept))).text();
+        });
+
+        Verdict verdict = run("config", compaction, 1, 3 * OPERATIONS.get("config"), 11);
+
+        assertTrue(compacted.get() > 0);
+        assertEquals(Validity.VALID, verdict.answer(), () -> verdict.findings().toString());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void everyRuleHasAPlantedBugAndARowInTheManual(Rule rule) throws IOException {
+        boolean hasLie = PlantedBug.all().stream().anyMatch(bug -> bug.kind().equals(rule.toString()));
+        boolean hasVariant =
+                Variants.all().stream().anyMatch(variant -> variant.name().equals(VARIANTS.get(rule)));
+
+        assertTrue(hasLie || hasVariant);
+        assertTrue(
+                Files.readString(Path.of("../docs/consistency.md")).contains(rule.promise() + ". | `" + rule + "` |"));
+    }
+}
