@@ -69,10 +69,11 @@ final class GuestRun implements AutoCloseable {
         };
     }
 
-    private String leftovers(String prefix) {
+    private static String leftovers(String workload, String prefix) {
         return switch (workload) {
             case "ledger" -> "The ledgers whose names begin with " + prefix + " stay in the cluster.";
-            case "config", "rollout" ->
+            case "rollout" -> leftovers("config", prefix) + " && parley config delete --prefix application/" + prefix;
+            case "config" ->
                 "The run's entries stay in the cluster. To delete them, run: parley config delete --prefix " + prefix;
             case "chat" ->
                 "The rooms chat-" + prefix
@@ -90,7 +91,7 @@ final class GuestRun implements AutoCloseable {
     /** Call this method when the verdict has been printed. */
     @Override
     public void close() {
-        run.filter(TestContext::isPrepared).ifPresent(context -> say(leftovers(context.prefix())));
+        run.filter(TestContext::isPrepared).ifPresent(context -> say(leftovers(workload, context.prefix())));
         ended.countDown();
     }
 }

@@ -201,13 +201,19 @@ final class RolloutWorkload implements Workload {
     /** Aborts the unfinished roll-outs, because those that no client reads any more would pause and wait for an operator. */
     @Override
     public void close() {
-        nodes.stream().limit(1).forEach(node -> node.send("GET", "/v1/config-rollouts").member("items").items().stream()
-                .filter(rollout -> List.of("running", "paused")
-                        .contains(rollout.get("state").asText()))
-                .filter(rollout -> rollout.get("paths").items().stream()
-                        .map(Json::asText)
-                        .anyMatch(path -> path.startsWith(prefix) || path.startsWith(applicationPrefix)))
-                .forEach(rollout -> node.send(
-                        "POST", "/v1/config-rollouts/" + rollout.get("id").plainText() + ":abort", JSON, "{}")));
+        if (nodes.isEmpty()) {
+            return;
+        }
+        NodeClient node = nodes.getFirst();
+        for (Json rollout :
+                node.send("GET", "/v1/config-rollouts").member("items").items()) {
+            String state = rollout.get("state").asText();
+            boolean isOwn = rollout.get("paths").items().stream()
+                    .map(Json::asText)
+                    .anyMatch(path -> path.startsWith(prefix) || path.contains(applicationPrefix));
+            if (isOwn && (state.equals("running") || state.equals("paused"))) {
+                node.send("POST", "/v1/config-rollouts/" + rollout.get("id").plainText() + ":abort", JSON, "{}");
+            }
+        }
     }
 }
