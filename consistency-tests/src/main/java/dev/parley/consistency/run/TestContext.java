@@ -173,7 +173,7 @@ public final class TestContext implements AutoCloseable {
     /** @throws ClusterException if waiting for somebody else's node is pointless */
     private boolean acceptsSuite(Machine machine) {
         if (cluster.isBorrowed()) {
-            abandonment.or(() -> Refusals.of(client(machine), prefix)).ifPresent(reason -> {
+            abandonment.or(() -> EndpointRefusal.of(client(machine), prefix)).ifPresent(reason -> {
                 throw new ClusterException(reason);
             });
         }

@@ -10,8 +10,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Recognizes a node that will never serve the suite, so that a run need not wait for it to become ready. */
-final class Refusals {
-    private Refusals() {}
+final class EndpointRefusal {
+    private EndpointRefusal() {}
 
     /** Returns why the node refuses the suite, as a sentence without a period; nothing if it accepts the suite, or may do so later. */
     static Optional<String> of(NodeClient node, String prefix) {
