@@ -262,10 +262,17 @@ public final class Channels implements PeerService, AutoCloseable {
     public Page read(String name, Position after, int limit) {
         synchronized (topics) {
             boolean isCaughtUp = nanos.getAsLong() - catchingUpNanos >= CAUGHT_UP_AFTER.toNanos();
-            Predicate<Publisher> isLost = publisher -> hearsAllMembers && !holdings.isHeld(name, publisher);
+            Predicate<Publisher> isLost =
+                    publisher -> hearsAllMembers && !holdings.isHeld(name, publisher) && !isNewProcess(publisher);
             return topicOrEmpty(name)
                     .read(after, limit, new TopicReader.Peers(running, isCaughtUp, isLost, hasSummaries));
         }
+    }
+
+    /** Whether a member has restarted without this node noticing yet, as while this node was paused. */
+    private boolean isNewProcess(Publisher publisher) {
+        Publisher known = processes.get(publisher.node());
+        return known != null && publisher.startMillis() > known.startMillis();
     }
 
     /** {@link #read}; waits for a message when there is none, up to {@code patience}. */

@@ -213,6 +213,10 @@ class ChannelsTest {
         Position position = Position.of(new Publisher("n9", 1), 5);
 
         await().until(() -> readLater("n1", position).hasGap());
+
+        long later = Publisher.firstAt(System.currentTimeMillis()).incarnation();
+        Position atRestartedPeer = Position.of(new Publisher("n2", later), 5);
+        assertEquals(atRestartedPeer, readLater("n1", atRestartedPeer).next());
     }
 
     @Test
