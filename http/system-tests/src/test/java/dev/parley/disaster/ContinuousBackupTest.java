@@ -160,8 +160,9 @@ final class ContinuousBackupTest {
         assertTrue(run(1, "verify", path("backup")).contains("damaged: " + lost.getFileName() + " is missing"));
         assertTrue(restore(1).contains(lost.getFileName() + " is missing; nothing was written"));
         assertFalse(Files.exists(directory.resolve("restored")));
-        assertTrue(restore(0, "--to-revision", Long.toString(continued))
-                .startsWith("restored revision " + continued + " "));
+        String restored = restore(0, "--to-revision", Long.toString(continued));
+        assertEquals(continued, lastRevision("restored", restored), restored);
+        assertTrue(restored.contains("the chat is that of the full backup"), restored);
     }
 
     @Test
