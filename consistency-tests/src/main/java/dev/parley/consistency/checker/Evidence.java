@@ -33,12 +33,18 @@ public final class Evidence {
         List<Operation> operations = Operations.pairLeniently(history);
         List<String> judged = JUDGED.getOrDefault(model, List.of());
         boolean hasEvidence = operations.stream()
-                .anyMatch(operation -> operation.ok() && (judged.isEmpty() || judged.contains(operation.f())));
+                .anyMatch(operation -> isAnswered(operation) && (judged.isEmpty() || judged.contains(operation.f())));
         if (operations.isEmpty() || hasEvidence) {
             return verdict;
         }
         String missing = judged.isEmpty() ? "operation" : String.join(" or ", judged);
         return verdict.and(Verdict.unknown(
                 new Finding("no-evidence", "", "No " + missing + " has succeeded, so the history proves nothing.")));
+    }
+
+    /** In published histories, a cas that fails without an error is the store's answer to the comparison. Some have no other answer. */
+    private static boolean isAnswered(Operation operation) {
+        boolean hasError = operation.result().has("err") || operation.result().has("error");
+        return operation.ok() || (operation.failed() && operation.f().equals("cas") && !hasError);
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.consistency.checker.watch.WatchCases;
+import dev.parley.consistency.history.History;
 import dev.parley.consistency.history.HistoryReader;
 import dev.parley.consistency.json.Json;
 import dev.parley.consistency.json.JsonParser;
@@ -103,9 +104,10 @@ class KnownHistoriesTest {
     }
 
     private static Verdict check(String model, String file) {
-        return Checkers.named(model)
-                .orElseThrow()
-                .check(HistoryReader.read(HISTORIES.resolve("linearizability").resolve(file)), SearchLimits.standard());
+        History history =
+                HistoryReader.read(HISTORIES.resolve("linearizability").resolve(file));
+        return Evidence.require(
+                model, history, Checkers.named(model).orElseThrow().check(history, SearchLimits.standard()));
     }
 
     private static Json parse(String file) throws IOException {
