@@ -19,7 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Watches one prefix of the configuration in the ways that the API has. Any thread may call the methods. */
+/** Watches one prefix of the configuration with streams and long polls. Any thread may call the methods. */
 final class ConfigWatches implements AutoCloseable {
     private static final Duration SESSION = Duration.ofMillis(300);
 

@@ -120,7 +120,7 @@ final class ResumedReadersWorkload implements Workload {
                 listing.get(topic.positionField()).asText()));
     }
 
-    /** The position before a channel's first message is empty, which only the parameter can express. */
+    /** The position before a channel's first message is empty. A header cannot carry that, so it goes into {@code after}. */
     private Optional<Page> stream(NodeClient node, Topic topic, String position) {
         EventStream.Session session = streams.orElseThrow()
                 .read(

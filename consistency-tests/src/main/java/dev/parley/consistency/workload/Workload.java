@@ -44,7 +44,7 @@ public interface Workload extends AutoCloseable {
         return List.of();
     }
 
-    /** An operation with the node that it must ask. */
+    /** An operation, and the node to which the suite sends it. */
     record OutageCheck(Call call, NodeClient node) {}
 
     /** Returns what is read through every node after all faults have ended. */
