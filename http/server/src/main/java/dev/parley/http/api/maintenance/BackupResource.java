@@ -20,11 +20,11 @@ import dev.parley.store.backup.ArchiveWriter;
 import dev.parley.store.chat.ChatCheckpoint;
 import dev.parley.store.chat.ChatExtent;
 import dev.parley.store.command.EntryCodec;
+import dev.parley.store.config.ConfigLevel;
 import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.table.Checkpoint;
 import dev.parley.store.table.MaintenanceLock.Permit;
-import dev.parley.store.view.ClusterState;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -113,7 +113,8 @@ public final class BackupResource implements Resource {
         boolean takesChat;
         try (OpenRead read = level.open(request.replica())) {
             least = read.view().position();
-            takesChat = ClusterState.formatLevel(read.view()) >= EntryCodec.LEVEL_OF_LASTING_CHAT;
+            // A new cluster accepts chat before its leader has raised the format level.
+            takesChat = ConfigLevel.isSupportedByAllMembers(read.view(), EntryCodec.LEVEL_OF_LASTING_CHAT);
             answer = read.markLevel(Answer.of(200));
         }
         Checkpoint checkpoint = checkpoints

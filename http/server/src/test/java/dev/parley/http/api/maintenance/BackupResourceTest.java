@@ -112,6 +112,12 @@ final class BackupResourceTest {
         assertEquals(700, contents.tables().position().revision());
     }
 
+    /** This node does not lead, so nobody raises the level. */
+    @Test
+    void aNewClusterBacksUpItsChatBeforeItsFormatLevelIsRaised() {
+        assertEquals(Optional.of("complete"), server.get("/v1/backup").header("Parley-Chat"));
+    }
+
     @Test
     void itWaitsForWhatWasAcknowledgedBefore() {
         long before = node.replica().status().appliedIndex();
