@@ -101,7 +101,12 @@ public final class Checkers {
                 "resumed-readers",
                 "post, follow, drain; a reader gets each message once, or learns of a gap",
                 ResumedReadersChecker::new);
-        add("presence", "member, tabs; members and users leave neither early nor never", PresenceChecker::new);
+        add(
+                "final-values",
+                "put, txn, delete, delete-range, list; each key ends with the result of a last write",
+                FinalValuesChecker::new);
+        add("probes", "any operations, which return observations; the client saw what it expected", ProbeChecker::new);
+        add("presence", "member, tabs, orphan; members and users leave neither early nor never", PresenceChecker::new);
         add(
                 "config",
                 "set, delete, release, rollback, read, layers, watch, cut-off, history; every committed change"

@@ -13,7 +13,8 @@ import java.util.Map;
  *
  * <p>A {@code member} joins with {@code ttl_ms} and stops renewing. It returns the wait for its removal, and {@code left_after_ms} since the
  * last acknowledged renewal was sent, if the stream reported {@code left}. A {@code tabs} opens two connections of one user and closes one.
- * It returns whether the user was {@code absent} while the other connection was open, and then the wait for the user's departure.
+ * It returns whether the user was {@code absent} while the other connection was open, and then the wait for the user's departure. An
+ * {@code orphan} asks a surviving node, and returns the wait for the removal of a failed node's member.
  */
 final class PresenceChecker implements Checker {
 
@@ -47,6 +48,14 @@ final class PresenceChecker implements Checker {
                     tabs.output(),
                     "After both connections had been closed, the node listed " + user,
                     tabs);
+        }
+        for (Operation orphan : Operations.successful(operations, "orphan")) {
+            judgement.applyDeadline(
+                    Rule.ENDLESS_MEMBER,
+                    orphan.output(),
+                    "After the node " + orphan.input().plainText()
+                            + " had stopped responding, another node listed its member",
+                    orphan);
         }
         return judgement.verdict(Map.of());
     }

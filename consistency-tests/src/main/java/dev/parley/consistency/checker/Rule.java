@@ -2,7 +2,9 @@ package dev.parley.consistency.checker;
 
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -11,7 +13,7 @@ import java.util.stream.Stream;
  */
 public enum Rule {
     EARLY("A lease lasts for its TTL from the sending of the last acknowledged renewal"),
-    OUTLIVED("A revocation deletes the keys of a lease"),
+    OUTLIVED("A revocation ends a lease, together with its keys and locks"),
     ENDLESS("A lease that nobody renews expires, together with its keys and locks"),
     PARTLY_EXPIRED("All keys of a lease are deleted in one revision"),
 
@@ -38,14 +40,42 @@ public enum Rule {
     REPEATED_MESSAGE("A reader of a room or a channel gets no message twice"),
 
     EARLY_LEFT("A member of a group stays for its TTL"),
-    ENDLESS_MEMBER("A member that does not renew, or a user without a connection, leaves"),
-    FALSE_LEFT("A user is present while any connection lasts");
+    ENDLESS_MEMBER("A member that does not renew or has lost its node, and a user without a connection, leave"),
+    FALSE_LEFT("A user is present while any connection lasts"),
+    WRONG_FINAL_VALUE("A key ends with the result of its last write"),
+    STALE_READ("Every kind of read at any node reflects all acknowledged writes"),
+    BELOW_MIN_REVISION("A stale read with min_revision shows at least that revision"),
+    WRONG_PAST("A read, an export or a diff at a past revision shows that revision"),
+    WRONG_HISTORY("The history of a key or an entry has every version, newest first"),
+    TORN_LISTING("All pages of a listing show one revision"),
+    IGNORED_CONDITION("A write to a key, a schema or a process is applied only if its condition holds"),
+    TORN_TRANSACTION("A transaction runs one branch in one revision, and sees its own writes"),
+    REORDERED_LOAD("A bulk load applies and reports its lines in order"),
+    REPEATED_WRITE("A retry with the same Idempotency-Key or lease takes effect only once"),
+    WRONG_WATCH("A watch with initial, with a filter, by long polls or on a WebSocket delivers each change once"),
+    SLEEPING_READ("A read that waits for a change responds when the change happens"),
+    UNGUARDED_WRITE("Every write to a guarded key needs a fence for each guard"),
+    FOREIGN_LEASE("The end of a lease deletes no key that has left that lease"),
+    STUCK_WAITER("The first waiting client gets a lock, a permit or a leadership after its release"),
+    DEPARTED_WAITER("A waiting client that disconnects or loses its lease leaves the queue"),
+    WRONG_ELECTION_STREAM("The stream of an election shows the current leader, and then each change"),
+    NOT_APPLIED("A change waits for the members that applied asks for, and those members show it"),
+    IGNORED_QUORUM("A change with quorum=all needs the ack of every member"),
+    INVALID_COMMIT("Concurrent changes never violate a schema, or put one entry below another"),
+    REVIVED_PROCESS("A stopped process stays stopped through an update"),
+    WRONG_GROUP_EVENTS("A group's stream reports each arrival, departure and broadcast once, and no move"),
+    MESSAGE_ORDER("A publisher's messages keep their order, and a reply follows what its author has seen"),
+    UNDELETED_MESSAGE("A deletion of a channel or a room removes the earlier messages at every node"),
+    TOO_FEW_COPIES("A message with acks=majority is on a majority of the nodes");
 
     /**
      * How long a healthy cluster may take for something that it does by itself, such as an expiry or a failover. The bound is far above
      * the promised times, so that a busy machine causes no false alarm.
      */
     public static final Duration DEADLINE = Duration.ofSeconds(30);
+
+    private static final Map<String, Rule> BY_KIND =
+            Stream.of(values()).collect(Collectors.toUnmodifiableMap(Rule::toString, rule -> rule));
 
     private final String promise;
 
@@ -60,7 +90,7 @@ public enum Rule {
 
     /** Returns the rule whose violations have this kind. */
     public static Optional<Rule> ofKind(String kind) {
-        return Stream.of(values()).filter(rule -> rule.toString().equals(kind)).findFirst();
+        return Optional.ofNullable(BY_KIND.get(kind));
     }
 
     @Override

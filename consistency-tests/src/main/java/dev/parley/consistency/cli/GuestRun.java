@@ -60,7 +60,7 @@ final class GuestRun implements AutoCloseable {
     private Optional<String> warning() {
         return switch (workload) {
             case "ledger" -> Optional.of("This workload creates ledgers, which can never be deleted.");
-            case "config", "rollout" ->
+            case "config", "rollout", "probes" ->
                 Optional.of("This workload's changes stay in the history of the configuration, even after a deletion.");
             case "backup" ->
                 Optional.of("This workload downloads backups of the whole cluster, with everybody's data, and restores"
@@ -75,6 +75,7 @@ final class GuestRun implements AutoCloseable {
             case "rollout" -> leftovers("config", prefix) + " && parley config delete --prefix application/" + prefix;
             case "config" ->
                 "The run's entries stay in the cluster. To delete them, run: parley config delete --prefix " + prefix;
+            case "probes" -> leftovers("config", prefix) + " && parley kv del --prefix " + prefix;
             case "chat" ->
                 "The rooms chat-" + prefix
                         + "-0 to -2 stay in the cluster. Delete each with DELETE /v1/chat/rooms/<id>.";

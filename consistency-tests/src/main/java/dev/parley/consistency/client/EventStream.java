@@ -92,7 +92,7 @@ public final class EventStream implements AutoCloseable {
         return new Session(status, messages, Json.NULL);
     }
 
-    private static void serverSentEvents(BufferedReader lines, Predicate<Message> last) throws IOException {
+    static void serverSentEvents(BufferedReader lines, Predicate<Message> last) throws IOException {
         String name = "";
         String id = "";
         String data = "";
@@ -115,7 +115,7 @@ public final class EventStream implements AutoCloseable {
     }
 
     /** The JSON null when it was cut off. */
-    static Json parse(String text) {
+    public static Json parse(String text) {
         try {
             return JsonParser.parse(text);
         } catch (JsonSyntaxException cut) {
@@ -123,7 +123,7 @@ public final class EventStream implements AutoCloseable {
         }
     }
 
-    private static void closeQuietly(InputStream body) {
+    static void closeQuietly(InputStream body) {
         try {
             body.close();
         } catch (IOException closed) {

@@ -21,6 +21,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Sends requests to one node, each exactly once. It does not repeat or redirect requests, because the history of a run must show what happened. Safe for use by
@@ -79,6 +83,11 @@ public final class NodeClient implements AutoCloseable {
         return other == api ? this : new NodeClient(name, base, credentials, timeout, other, http);
     }
 
+    /** Returns a client of the same node with another timeout. It has the same connections, and is closed with this client. */
+    public NodeClient withTimeout(Duration other) {
+        return new NodeClient(name, base, credentials, other, api, http);
+    }
+
     /** The API by which workloads that know several ask the node. */
     public Api api() {
         return api;
@@ -132,6 +141,30 @@ public final class NodeClient implements AutoCloseable {
                 yield new byte[0];
             }
         });
+    }
+
+    /** Opens a stream of server-sent events, which one thread of the executor then reads. Returns nothing if the node does not open it. */
+    public Optional<LiveStream> events(String path, Executor reader) {
+        HttpRequest request = request(path).timeout(timeout).build();
+        return inTime(http.sendAsync(request, BodyHandlers.ofInputStream()).thenApply(response -> {
+                    LiveStream stream = LiveStream.ofEvents(response.body(), reader);
+                    return Optional.of(stream).filter(open -> response.statusCode() == 200);
+                }))
+                .flatMap(stream -> stream);
+    }
+
+    /** Opens a WebSocket, and sends one message. Returns nothing if the node does not open it. */
+    public Optional<LiveStream> socket(String path, String message) {
+        URI url = URI.create(base.toString().replaceFirst("(?i)^http", "ws") + path);
+        return inTime(LiveStream.ofSocket(
+                credentials.authorize(http.newWebSocketBuilder().connectTimeout(timeout)), url, message));
+    }
+
+    private <T> Optional<T> inTime(CompletableFuture<T> opening) {
+        return opening.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .thenApply(Optional::of)
+                .exceptionally(failure -> Optional.empty())
+                .join();
     }
 
     private sealed interface Body {

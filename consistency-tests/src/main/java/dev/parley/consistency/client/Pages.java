@@ -21,8 +21,13 @@ public record Pages(List<Json> items, Reply last, boolean complete) {
      * @param cursor the parameter that takes what a page calls {@code next}
      */
     public static Pages read(NodeClient node, String path, String cursor) {
+        return read(node, path, cursor, PAGE_ITEMS);
+    }
+
+    /** As {@link #read(NodeClient, String, String)}, with pages of the given size. */
+    public static Pages read(NodeClient node, String path, String cursor, int pageItems) {
         List<Json> all = new ArrayList<>();
-        String page = path + (path.contains("?") ? "&" : "?") + "limit=" + PAGE_ITEMS;
+        String page = path + (path.contains("?") ? "&" : "?") + "limit=" + pageItems;
         String place = "";
         while (true) {
             Reply reply = node.send("GET", page + place);

@@ -22,17 +22,19 @@ public record SuiteRun(String group, String workload, List<String> faults, List<
     private static final int FAULTS_PER_RUN = 3;
 
     /** The faults of the quick suite that find most in a few seconds; other workloads get {@link #QUICK_OTHERS} in turn. */
-    private static final Map<String, String> QUICK = Map.of(
-            "register", "pause",
-            "versioned-register", "partition-one",
-            "set", "kill",
-            "list-append", "partition-zookeeper",
-            "bank", "partition-halves",
-            "counter", "kill",
-            "unique-ids", "pause",
-            "convergence", "kill-all",
-            "callback", "kill+pause-worker",
-            "cron", "kill");
+    private static final Map<String, String> QUICK = Map.ofEntries(
+            Map.entry("register", "pause"),
+            Map.entry("versioned-register", "partition-one"),
+            Map.entry("set", "kill"),
+            Map.entry("list-append", "partition-zookeeper"),
+            Map.entry("bank", "partition-halves"),
+            Map.entry("counter", "kill"),
+            Map.entry("unique-ids", "pause"),
+            Map.entry("convergence", "kill-all"),
+            Map.entry("callback", "kill+pause-worker"),
+            Map.entry("cron", "kill"),
+            Map.entry("presence", "kill"),
+            Map.entry("probes", "partition-one"));
 
     private static final List<String> QUICK_OTHERS = List.of("kill", "partition-one", "pause");
 

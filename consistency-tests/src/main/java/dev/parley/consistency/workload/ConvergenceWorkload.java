@@ -1,16 +1,17 @@
 package dev.parley.consistency.workload;
 
 import dev.parley.consistency.checker.Checker;
-import dev.parley.consistency.checker.Verdict;
+import dev.parley.consistency.checker.Checkers;
 import dev.parley.consistency.json.Json;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
-/** Writes of every kind. Their result must be the same on every node, which every run compares at its end. */
+/** Writes of every kind. Each key must end with the result of its last write, and every run compares the nodes at its end. */
 final class ConvergenceWorkload implements Workload {
     static final String GUARANTEE = "all nodes have the same content after writes of every kind";
 
@@ -49,7 +50,16 @@ final class ConvergenceWorkload implements Workload {
 
     @Override
     public List<Call> lastReads() {
-        return List.of();
+        return List.of(new Call(
+                "list", "", Json.NULL, node -> Store.of(node).list(prefix).then(this::values)));
+    }
+
+    /** The history does not name the second key of a transaction, so only the comparison of the nodes covers those keys. */
+    private Completion values(Store.Listing listing) {
+        Map<String, Json> values = new TreeMap<>();
+        listing.items().forEach((key, item) -> values.put(key, item.value()));
+        values.keySet().removeIf(key -> key.startsWith(prefix + "pair/"));
+        return Completion.ok(Store.object(values));
     }
 
     @Override
@@ -64,6 +74,6 @@ final class ConvergenceWorkload implements Workload {
 
     @Override
     public Checker checker() {
-        return (history, limits) -> Verdict.valid();
+        return Checkers.named("final-values").orElseThrow();
     }
 }

@@ -40,6 +40,7 @@ final class PresenceWorkload implements Workload {
     private final String prefix;
     private final AtomicLong names = new AtomicLong();
     private volatile List<NodeClient> nodes = List.of();
+    private volatile boolean hasResidents;
     private volatile Optional<HttpClient> sockets = Optional.empty();
     private volatile Optional<EventStream> streams = Optional.empty();
 
@@ -139,6 +140,39 @@ final class PresenceWorkload implements Workload {
         return reply.status() == 200 ? Optional.of(reply.member(list).items()) : Optional.empty();
     }
 
+    private String residents() {
+        return "/v1/groups/" + prefix + "-residents";
+    }
+
+    /** Each node gets a member whose TTL outlasts the fault. */
+    @Override
+    public void beforeOutage() {
+        hasResidents = true;
+        nodes.forEach(
+                node -> node.send("PUT", residents() + "/members/" + nodes.indexOf(node) + "?ttl=10m", Map.of(), "{}"));
+    }
+
+    /** A victim that still responds may reach its peers too, and then keeps its members. */
+    @Override
+    public List<OutageCheck> duringOutage(NodeClient victim, NodeClient survivor) {
+        NodeClient impatient = victim.withTimeout(Duration.ofMillis(300));
+        Json member = Json.of(
+                Integer.toString(nodes.stream().map(NodeClient::name).toList().indexOf(victim.name())));
+        Call orphan = new Call(
+                "orphan",
+                prefix,
+                Json.of(victim.name()),
+                node -> Completion.ok(Store.object(HealthyTime.await(() -> {
+                    Optional<Boolean> isGone = read(node, residents(), "members")
+                            .map(members -> members.stream()
+                                    .noneMatch(each -> each.get("member").equals(member)));
+                    return impatient.send("GET", "/livez").status() > 0
+                            ? new Observation.Moot()
+                            : Observation.of(isGone, HealthyTime::ofNode);
+                }))));
+        return List.of(new OutageCheck(orphan, survivor));
+    }
+
     @Override
     public List<Call> lastReads() {
         return List.of();
@@ -161,6 +195,9 @@ final class PresenceWorkload implements Workload {
 
     @Override
     public void close() {
+        if (hasResidents) {
+            nodes.forEach(node -> node.send("DELETE", residents() + "/members/" + nodes.indexOf(node)));
+        }
         sockets.ifPresent(HttpClient::shutdownNow);
         streams.ifPresent(EventStream::close);
     }

@@ -86,6 +86,7 @@ public final class Workloads {
         add("semaphore", SemaphoreWorkload.GUARANTEE, SemaphoreWorkload::new);
         add("resumed-readers", ResumedReadersWorkload.GUARANTEE, ResumedReadersWorkload::new);
         add("presence", PresenceWorkload.GUARANTEE, PresenceWorkload::new);
+        add("probes", ProbeWorkload.GUARANTEE, ProbeWorkload::new);
     }
 
     private Workloads() {}

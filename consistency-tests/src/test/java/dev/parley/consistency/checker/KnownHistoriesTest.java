@@ -42,7 +42,7 @@ class KnownHistoriesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"cases.json, 73", "by-definition.json, 130", "anomalies.json, 93", "disasters.json, 27"})
+    @CsvSource({"cases.json, 73", "by-definition.json, 134", "anomalies.json, 93", "disasters.json, 27"})
     void everySmallHistoryGetsItsVerdictAndItsAnomalies(String file, int size) throws IOException {
         List<SmallCases.Judged> cases = judge(file);
         assertEquals(size, cases.size());

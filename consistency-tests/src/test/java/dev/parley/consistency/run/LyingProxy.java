@@ -13,6 +13,8 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -22,8 +24,12 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -54,6 +60,7 @@ final class LyingProxy implements AutoCloseable {
         int status;
         final Map<String, String> responseHeaders = new HashMap<>();
         String response;
+        boolean hidesDisconnect;
 
         /** Sends a request of the proxy's own. */
         Json ask(String ownMethod, String ownTarget) {
@@ -99,7 +106,7 @@ final class LyingProxy implements AutoCloseable {
                 Exchange exchange = parse(head, in);
                 isOpen = exchange.headers.containsKey("upgrade")
                         ? tunnel(head, in, client)
-                        : forward(exchange, client.getOutputStream());
+                        : forward(exchange, in, client);
             }
         } catch (IOException | InterruptedException ended) {
             // The client has gone, or the proxy is closing.
@@ -143,10 +150,11 @@ final class LyingProxy implements AutoCloseable {
     }
 
     /** Returns whether the connection can carry another request. */
-    private boolean forward(Exchange exchange, OutputStream out) throws IOException, InterruptedException {
+    private boolean forward(Exchange exchange, InputStream in, Socket client) throws IOException, InterruptedException {
+        OutputStream out = client.getOutputStream();
         Lie applied = (exchange.method + " " + exchange.target).matches(lie.pattern()) ? lie : Lie.NONE;
         applied.before().accept(exchange);
-        HttpResponse<InputStream> response = send(exchange);
+        HttpResponse<InputStream> response = await(send(exchange), exchange, in, client);
         try (InputStream body = new BufferedInputStream(response.body())) {
             exchange.status = response.statusCode();
             response.headers().map().forEach((name, values) -> exchange.responseHeaders.put(name, values.getFirst()));
@@ -166,13 +174,43 @@ final class LyingProxy implements AutoCloseable {
         }
     }
 
-    private HttpResponse<InputStream> send(Exchange exchange) throws IOException, InterruptedException {
+    /** Passes the client's disconnect on to the node, which removes a waiter from its queue then. */
+    private static <T> T await(Future<T> response, Exchange exchange, InputStream in, Socket client)
+            throws IOException, InterruptedException {
+        while (true) {
+            try {
+                return response.get(100, TimeUnit.MILLISECONDS);
+            } catch (ExecutionException failed) {
+                throw new IOException(failed);
+            } catch (TimeoutException pending) {
+                if (!exchange.hidesDisconnect && hasDisconnected(in, client)) {
+                    response.cancel(true);
+                    throw new EOFException();
+                }
+            }
+        }
+    }
+
+    private static boolean hasDisconnected(InputStream in, Socket client) throws IOException {
+        client.setSoTimeout(1);
+        try {
+            return in.read() < 0;
+        } catch (SocketTimeoutException silent) {
+            return false;
+        } catch (SocketException reset) {
+            return true;
+        } finally {
+            client.setSoTimeout(0);
+        }
+    }
+
+    private Future<HttpResponse<InputStream>> send(Exchange exchange) {
         boolean hasBody = exchange.method.startsWith("P");
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(direct.base() + exchange.target))
                 .method(exchange.method, HttpRequest.BodyPublishers.ofString(hasBody ? exchange.body : "", ISO_8859_1));
         exchange.headers.keySet().removeAll(HOP_HEADERS);
         exchange.headers.forEach(request::header);
-        return http.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
+        return http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofInputStream());
     }
 
     private static String head(Exchange exchange, String framing) {

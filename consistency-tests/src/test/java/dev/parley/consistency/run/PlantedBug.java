@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 /**
  * A bug that a {@link LyingProxy} plays in front of a correct node.
  *
+ * @param workload a workload, or {@code probes/} and the name of a probe
  * @param kind the finding with which the workload must convict the bug
  */
 record PlantedBug(String name, String workload, String kind, Lie lie) {
@@ -26,7 +27,7 @@ record PlantedBug(String name, String workload, String kind, Lie lie) {
 
     /** The bugs that show only after {@link Rule#DEADLINE} come first, so that the others run meanwhile. */
     static List<PlantedBug> all() {
-        return Stream.of(deadlines(), leases(), locks(), changes(), readsAndWatches(), gossip())
+        return Stream.of(deadlines(), ProbeBugs.ALL, leases(), locks(), changes(), readsAndWatches(), gossip())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -46,6 +47,11 @@ record PlantedBug(String name, String workload, String kind, Lie lie) {
                     sent.status = 204;
                     sent.response = "";
                 })),
+                bug(
+                        "deletions are ignored",
+                        "convergence",
+                        Rule.WRONG_FINAL_VALUE,
+                        target("DELETE /v1/kv.*", "mixed", "other")),
                 bug("one key goes first", "lease", Rule.PARTLY_EXPIRED, target("PUT .*", "/b\\?", "/a?")));
     }
 
@@ -163,28 +169,28 @@ record PlantedBug(String name, String workload, String kind, Lie lie) {
                         text("GET .*/presence", "\"user\":\"", "$0not-")));
     }
 
-    private static PlantedBug bug(String name, String workload, Object kind, Lie lie) {
+    static PlantedBug bug(String name, String workload, Object kind, Lie lie) {
         return new PlantedBug(name, workload, kind.toString(), lie);
     }
 
-    private static Lie target(String pattern, String regex, String replacement) {
+    static Lie target(String pattern, String regex, String replacement) {
         return request(pattern, sent -> sent.target = sent.target.replaceFirst(regex, replacement));
     }
 
-    private static Lie body(String pattern, String regex, String replacement) {
+    static Lie body(String pattern, String regex, String replacement) {
         return request(pattern, sent -> sent.body = sent.body.replaceFirst(regex, replacement));
     }
 
-    private static Lie withoutHeader(String pattern, String name) {
+    static Lie withoutHeader(String pattern, String name) {
         return request(pattern, sent -> sent.headers.remove(name));
     }
 
-    private static Lie text(String pattern, String regex, String replacement) {
+    static Lie text(String pattern, String regex, String replacement) {
         return response(pattern, sent -> sent.response = sent.response.replaceAll(regex, replacement));
     }
 
     /** Repeats the first successful response to each target. */
-    private static Lie replay(String pattern) {
+    static Lie replay(String pattern) {
         record Cached(Map<String, String> headers, String response) {}
         Map<String, Cached> cache = new ConcurrentHashMap<>();
         return response(pattern, sent -> {

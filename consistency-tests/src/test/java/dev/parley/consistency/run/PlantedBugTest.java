@@ -1,5 +1,6 @@
 package dev.parley.consistency.run;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,13 +11,16 @@ import dev.parley.consistency.checker.Verdict;
 import dev.parley.consistency.client.MachineProbe;
 import dev.parley.consistency.cluster.Cluster;
 import dev.parley.consistency.cluster.LocalProcesses;
+import dev.parley.consistency.cluster.Machine;
 import dev.parley.consistency.cluster.NodeBuild;
 import dev.parley.consistency.cluster.Polling;
 import dev.parley.consistency.json.Json;
 import dev.parley.consistency.json.JsonParser;
 import dev.parley.consistency.run.LyingProxy.Lie;
 import dev.parley.consistency.scenario.Variants;
+import dev.parley.consistency.workload.ProbeWorkload;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,6 +47,7 @@ class PlantedBugTest {
     private static final Path JAR = Path.of("../http/target/parley.jar").toAbsolutePath();
     private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
     private static final int CLIENTS = 6;
+    private static final String PROBE = "probes/";
 
     /** A run ends after a number of operations, because too little happens in a fixed time on a busy machine. */
     private static final Map<String, Integer> OPERATIONS = Map.of(
@@ -59,7 +64,11 @@ class PlantedBugTest {
             "resumed-readers",
             120,
             "presence",
-            12);
+            12,
+            "convergence",
+            200,
+            "probes",
+            15);
 
     /** Whether a bug shows depends on which operations meet, so a conviction may take several short runs. */
     private static final int RUNS_MAX = 8;
@@ -85,8 +94,11 @@ class PlantedBugTest {
         try (var proxy = new LyingProxy(cluster.machines().getFirst(), lie)) {
             Duration patience = Duration.ofMinutes(2);
             var plan = new Plan(workload, List.of(), patience, CLIENTS, 200, seed, patience, operations);
-            return StubRuns.run(Collections.nCopies(endpoints, proxy.url()), plan)
-                    .verdict();
+            List<URI> urls = Collections.nCopies(endpoints, proxy.url());
+            RunOutcome outcome = workload.startsWith(PROBE)
+                    ? StubRuns.run(urls, plan, prefix -> ProbeWorkload.only(workload.substring(PROBE.length()), prefix))
+                    : StubRuns.run(urls, plan);
+            return outcome.verdict();
         }
     }
 
@@ -97,7 +109,7 @@ class PlantedBugTest {
         // Each operation that meets such a bug waits until the deadline.
         int operations = bug.kind().startsWith("endless") && !bug.workload().equals("semaphore")
                 ? CLIENTS
-                : OPERATIONS.get(bug.workload());
+                : OPERATIONS.getOrDefault(bug.workload(), 2);
         List<Finding> findings = List.of();
         for (int seed = 0; seed < RUNS_MAX; seed++) {
             Verdict verdict = run(bug.workload(), bug.lie(), endpoints, operations, seed);
@@ -111,7 +123,8 @@ class PlantedBugTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"lease", "lock", "election", "semaphore", "config", "resumed-readers", "presence"})
+    @ValueSource(
+            strings = {"lease", "lock", "election", "semaphore", "config", "resumed-readers", "presence", "probes"})
     void anHonestNodeIsValid(String workload) throws Exception {
         Verdict verdict = run(workload, Lie.NONE, 2, 3 * OPERATIONS.get(workload), 11);
 
@@ -140,6 +153,36 @@ class PlantedBugTest {
 
         assertTrue(compacted.get() > 0);
         assertEquals(Validity.VALID, verdict.answer(), () -> verdict.findings().toString());
+    }
+
+    /** The second proxy stands for a node that dies. Its member stays, because the real node behind both proxies lives on. */
+    @Test
+    void aMemberThatOutlivesItsNodeIsConvicted() throws Exception {
+        Machine node = cluster.machines().getFirst();
+        var plan = new Plan("presence", List.of(), Duration.ofMinutes(2), CLIENTS, 200, 11, Duration.ofMinutes(2), 0);
+        try (var survivor = new LyingProxy(node, Lie.NONE)) {
+            var victim = new LyingProxy(node, Lie.NONE);
+            Verdict verdict = StubRuns.runSteps(List.of(survivor.url(), victim.url()), plan, context -> {
+                        context.prepare();
+                        context.workload().beforeOutage();
+                        assertDoesNotThrow(victim::close);
+                        for (var check : context.workload()
+                                .duringOutage(
+                                        context.nodes().getLast(),
+                                        context.nodes().getFirst())) {
+                            context.clients().perform(check.call(), check.node());
+                        }
+                    })
+                    .verdict();
+
+            assertEquals("endless-member", verdict.findings().getFirst().kind());
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.parley.consistency.workload.ProbeWorkload#names")
+    void everyProbeHasAPlantedBug(String probe) {
+        assertTrue(PlantedBug.all().stream().anyMatch(bug -> bug.workload().equals(PROBE + probe)));
     }
 
     @ParameterizedTest
