@@ -9,6 +9,7 @@ import static dev.parley.consistency.workload.ProbeSession.column;
 import dev.parley.consistency.checker.Rule;
 import dev.parley.consistency.client.EventStream;
 import dev.parley.consistency.client.LiveStream;
+import dev.parley.consistency.client.NodeClient;
 import dev.parley.consistency.client.Reply;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -16,17 +17,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** Probes of groups, channels and chat rooms. Most need two nodes that reach each other, and so run after the last fault. */
 final class GossipProbes {
     static final List<Probe> ALL = List.of(
-            Probe.afterFaults("moving-member", GossipProbes::movingMember),
-            Probe.afterFaults("broadcast", GossipProbes::broadcast),
-            Probe.afterFaults("channel-order", GossipProbes::channelOrder),
-            Probe.afterFaults("deleted-topics", GossipProbes::deletedTopics),
-            Probe.afterFaults("chat-reply", GossipProbes::reply),
-            Probe.afterFaults("durable-message", GossipProbes::durable),
+            betweenPeers("moving-member", GossipProbes::movingMember),
+            betweenPeers("broadcast", GossipProbes::broadcast),
+            betweenPeers("channel-order", GossipProbes::channelOrder),
+            betweenPeers("deleted-topics", GossipProbes::deletedTopics),
+            betweenPeers("chat-reply", GossipProbes::reply),
+            betweenPeers("durable-message", GossipProbes::durable),
             Probe.always("majority-acks", GossipProbes::majorityAcks));
 
     private static final int MESSAGES = 20;
@@ -35,6 +37,30 @@ final class GossipProbes {
     private static final int ROUNDS = 10;
 
     private GossipProbes() {}
+
+    /** A node is ready before it has reconnected to its peers, and a broadcast in between is lost. */
+    private static Probe betweenPeers(String name, Consumer<ProbeSession> script) {
+        return Probe.afterFaults(name, probe -> {
+            awaitContact(probe, probe.own(), probe.other(), "/v1/groups/" + probe.name() + "-there");
+            awaitContact(probe, probe.other(), probe.own(), "/v1/groups/" + probe.name() + "-back");
+            script.accept(probe);
+        });
+    }
+
+    private static void awaitContact(ProbeSession probe, NodeClient from, NodeClient to, String group) {
+        probe.removeAtEnd(group + "/members/m");
+        probe.succeed(from, put(group + "/members/m?ttl=10m", "0"));
+        probe.expectEventually(
+                Rule.WRONG_GROUP_EVENTS,
+                "The node " + to.name() + " did not list a member of " + from.name(),
+                () -> hasMembers(to, group));
+    }
+
+    private static Optional<Boolean> hasMembers(NodeClient node, String group) {
+        return Optional.of(node.send("GET", group))
+                .filter(Reply::success)
+                .map(reply -> !reply.member("members").items().isEmpty());
+    }
 
     private static String group(ProbeSession probe) {
         return "/v1/groups/" + probe.name();
@@ -92,9 +118,7 @@ final class GossipProbes {
         probe.expectEventually(
                 Rule.ENDLESS_MEMBER,
                 "After the member had left through another node, its own node listed it",
-                () -> Optional.of(probe.own().send("GET", group(probe)))
-                        .filter(Reply::success)
-                        .map(reply -> reply.member("members").items().isEmpty()));
+                () -> hasMembers(probe.own(), group(probe)).map(has -> !has));
     }
 
     private static void broadcast(ProbeSession probe) {

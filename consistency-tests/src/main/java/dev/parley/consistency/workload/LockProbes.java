@@ -32,6 +32,12 @@ final class LockProbes {
     private static final Duration TTL = Duration.ofSeconds(1);
     private static final String WAIT = "'wait':'" + ProbeSession.LONG_WAIT.toSeconds() + "s'";
 
+    private record Waiter(Contest contest, String owner, Future<Reply> reply) {
+        boolean isDone() {
+            return reply.isDone();
+        }
+    }
+
     private LockProbes() {}
 
     private static Contest anyContest(ProbeSession probe) {
@@ -86,51 +92,51 @@ final class LockProbes {
     }
 
     /** Sends a request that must wait, and returns once the queue has it. */
-    private static Future<Reply> enqueue(ProbeSession probe, Contest contest, String owner, ProbeRequest request) {
-        Future<Reply> waiter = probe.begin(probe.other(), request);
+    private static Waiter enqueue(ProbeSession probe, Contest contest, String owner, String leaseTerms) {
+        Future<Reply> reply =
+                probe.begin(probe.other(), contest.exclusive(probe.name(), owner, leaseTerms + "," + WAIT));
         probe.await(
                 contest.path(probe.name()),
-                state -> waiter.isDone() || contest.waiters(state).contains(owner));
-        if (waiter.isDone()) {
-            probe.expect(
-                    Rule.QUEUE_ORDER,
-                    "Whether the " + owner + " client passed the queue",
-                    false,
-                    probe.isApplied(probe.result(waiter)));
+                state -> reply.isDone() || contest.waiters(state).contains(owner));
+        if (reply.isDone()) {
+            boolean isGranted = probe.isApplied(probe.result(reply));
+            probe.expect(Rule.QUEUE_ORDER, "Whether the " + owner + " client passed the queue", false, isGranted);
             throw new InconclusiveProbe("the " + owner + " client did not wait");
         }
-        return waiter;
+        return new Waiter(contest, owner, reply);
     }
 
-    private static Future<Reply> enqueueExclusive(ProbeSession probe, Contest contest, String owner, String lease) {
-        return enqueue(
-                probe, contest, owner, contest.exclusive(probe.name(), owner, "'lease':'" + lease + "'," + WAIT));
+    private static String under(String lease) {
+        return "'lease':'" + lease + "'";
     }
 
     /** Waits for a grant, and returns its token. */
-    private static long granted(ProbeSession probe, Future<Reply> waiter, List<Future<Reply>> behind) {
+    private static long granted(ProbeSession probe, Waiter waiter, List<Waiter> behind) {
         probe.expectEventually(
                 Rule.STUCK_WAITER,
                 "After the release, the next client went on waiting",
-                () -> Optional.of(waiter.isDone() || behind.stream().anyMatch(Future::isDone)));
-        for (Future<Reply> later : behind) {
-            boolean hasOvertaken =
-                    !waiter.isDone() && later.isDone() && probe.result(later).success();
-            probe.expect(Rule.QUEUE_ORDER, "Whether a later client got its grant first", false, hasOvertaken);
-        }
-        probe.require(waiter.isDone() && probe.result(waiter).success(), "the first waiter got no grant");
-        return probe.result(waiter).member("token").asLong(0);
+                () -> Optional.of(waiter.isDone() || behind.stream().anyMatch(Waiter::isDone)));
+        Contest contest = waiter.contest();
+        Json state = EventStream.parse(probe.value(contest.path(probe.name())));
+        probe.expect(
+                Rule.QUEUE_ORDER,
+                "Whether the " + waiter.owner() + " client still waits while a later one holds",
+                false,
+                contest.waiters(state).contains(waiter.owner())
+                        && !contest.holders(state).isEmpty());
+        probe.require(waiter.isDone() && probe.result(waiter.reply()).success(), "the first waiter got no grant");
+        return probe.result(waiter.reply()).member("token").asLong(0);
     }
 
     private static void queue(ProbeSession probe) {
         Contest contest = anyContest(probe);
         String lease = probe.lease();
         long former = contest.acquire(probe, probe.name(), lease);
-        List<Future<Reply>> waiters = new ArrayList<>();
+        List<Waiter> waiters = new ArrayList<>();
         for (String owner : List.of("first", "second", "third")) {
-            waiters.add(enqueueExclusive(probe, contest, owner, probe.lease()));
+            waiters.add(enqueue(probe, contest, owner, under(probe.lease())));
         }
-        probe.require(waiters.stream().noneMatch(Future::isDone), "a waiter has lost its place");
+        probe.require(waiters.stream().noneMatch(Waiter::isDone), "a waiter has lost its place");
         probe.write(
                 probe.random().nextBoolean() ? contest.release(probe.name(), former) : delete("/v1/leases/" + lease));
         long token = granted(probe, waiters.removeFirst(), waiters);
@@ -153,7 +159,7 @@ final class LockProbes {
             String small = contest == Contest.LOCK ? "'mode':'shared'" : "'limit':2";
             String path = contest.path(probe.name());
             probe.write(post(path, "{'owner':'holder','lease':'" + probe.lease() + "'," + small + "}"));
-            Future<Reply> large = enqueueExclusive(probe, contest, "large", probe.lease());
+            Waiter large = enqueue(probe, contest, "large", under(probe.lease()));
             String late = "{'owner':'late','lease':'" + probe.lease() + "'," + small + "}";
             boolean isGranted = probe.isApplied(post(path, late).sendTo(probe.own()));
             // A waiter whose connection broke has left the queue, and cannot have returned.
@@ -166,16 +172,18 @@ final class LockProbes {
         Contest contest = anyContest(probe);
         String path = contest.path(probe.name());
         long token = contest.acquire(probe, probe.name(), probe.lease());
+        // A node that dies keeps its waiters queued. This stream then ends too, and with it the wait below.
+        probe.stream("/v1/watch?prefix=" + probe.name() + "/");
         String revoked = probe.lease();
-        Future<Reply> unused = enqueueExclusive(probe, contest, "revoked", revoked);
-        Future<Reply> gone = enqueueExclusive(probe, contest, "gone", probe.lease());
+        enqueue(probe, contest, "revoked", under(revoked));
+        Waiter gone = enqueue(probe, contest, "gone", under(probe.lease()));
         probe.write(delete("/v1/leases/" + revoked));
         probe.expect(
                 Rule.DEPARTED_WAITER,
                 "Whether a client waits under a revoked lease",
                 false,
                 contest.waiters(probe.read(path).json()).contains("revoked"));
-        probe.require(gone.cancel(true), "the waiter's connection broke");
+        probe.require(gone.reply().cancel(true), "the waiter's connection broke");
         probe.expectEventually(
                 Rule.DEPARTED_WAITER,
                 "After the client had disconnected, the queue kept its place",
@@ -188,8 +196,7 @@ final class LockProbes {
     private static void lateGrant(ProbeSession probe) {
         Contest contest = anyContest(probe);
         long token = contest.acquire(probe, probe.name(), probe.lease());
-        ProbeRequest request = contest.exclusive(probe.name(), "late", "'ttl':'" + TTL.toSeconds() + "s'," + WAIT);
-        Future<Reply> waiter = enqueue(probe, contest, "late", request);
+        Waiter waiter = enqueue(probe, contest, "late", "'ttl':'" + TTL.toSeconds() + "s'");
         LockSupport.parkNanos(TTL.toNanos() * 4 / 5);
         long released = System.nanoTime();
         probe.write(contest.release(probe.name(), token));
@@ -229,7 +236,7 @@ final class LockProbes {
         probe.write(put(path + "/holders/" + former + "/value", "second"));
         states.add(former + " second");
         awaitState(probe, stream, states);
-        Future<Reply> successor = enqueueExclusive(probe, election, "successor", probe.lease());
+        Waiter successor = enqueue(probe, election, "successor", under(probe.lease()));
         probe.write(election.release(probe.name(), former));
         long token = granted(probe, successor, List.of());
         states.add(token + " first");

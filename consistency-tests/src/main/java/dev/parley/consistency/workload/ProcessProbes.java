@@ -70,6 +70,8 @@ final class ProcessProbes {
                 "stopped",
                 probe.read(path(probe)).member("state").asText());
         probe.write(post(path(probe) + ":restart", ""));
+        // The stopped instance may still be listed.
+        probe.await(path(probe), process -> process.get("token").asLong(token) != token);
         expectGreater(probe, token, running(probe));
     }
 
