@@ -72,6 +72,7 @@ public final class Docker implements Cluster {
     private final Kind kind;
     private final Map<String, String> configFiles;
     private final String prefix;
+    private final PublishedAddress published;
     private final Optional<DockerSecurity> security;
     private final AtomicBoolean closed = new AtomicBoolean();
     private final ReservedPorts reserved = new ReservedPorts();
@@ -151,8 +152,10 @@ public final class Docker implements Cluster {
         this.kind = kind;
         this.configFiles = configFiles;
         this.smallDisks = kind.smallDisks();
+        this.published = PublishedAddress.ofEngine();
         this.security = kind.secure()
-                ? Optional.of(new DockerSecurity(kind.image(), Directories.create(this.directory.resolve("pki"))))
+                ? Optional.of(
+                        new DockerSecurity(kind.image(), published, Directories.create(this.directory.resolve("pki"))))
                 : Optional.empty();
         DockerNetwork own = DockerNetwork.make();
         this.network = own.network();
@@ -309,7 +312,13 @@ public final class Docker implements Cluster {
                 })
                 .waitingFor(new StartedIsEnough());
         return new DockerMachine(
-                name, URI.create(scheme + "127.0.0.1:" + port), address, disk, container, security, diskDelays);
+                name,
+                URI.create(scheme + published.host() + ":" + port),
+                address,
+                disk,
+                container,
+                security,
+                diskDelays);
     }
 
     private void configure(CreateContainerCmd command, String name, String address, int port, List<Bind> binds) {
@@ -317,7 +326,7 @@ public final class Docker implements Cluster {
         command.withHostName(name)
                 .withIpv4Address(address)
                 .withHostConfig(host.withPortBindings(new PortBinding(
-                                Ports.Binding.bindIpAndPort("127.0.0.1", port), ExposedPort.tcp(HTTP_PORT)))
+                                Ports.Binding.bindIpAndPort(published.bindAddress(), port), ExposedPort.tcp(HTTP_PORT)))
                         .withBinds(binds)
                         // A node that runs programs needs an init process, which reaps their orphans.
                         .withInit(kind.environment().containsKey("PARLEY_PROCESSES_COMMANDS"))

@@ -21,6 +21,7 @@ final class DockerSecurity {
     private static final Duration AVAILABLE_WITHIN = Duration.ofMinutes(3);
 
     private final String image;
+    private final PublishedAddress published;
     private final Path directory;
     private volatile ClusterCredentials credentials = ClusterCredentials.NONE;
 
@@ -28,14 +29,19 @@ final class DockerSecurity {
     private volatile byte[] archive = new byte[0];
 
     /** @param directory an empty directory for the files that clients need */
-    DockerSecurity(String image, Path directory) {
+    DockerSecurity(String image, PublishedAddress published, Path directory) {
         this.image = image;
+        this.published = published;
         this.directory = directory;
     }
 
-    /** Issues the certificates of these nodes. They are also valid for 127.0.0.1, where Docker publishes the nodes' ports. */
+    /** Issues the certificates of these nodes. They are also valid for the host at which Docker publishes the nodes' ports. */
     synchronized void certify(List<String> nodes) {
         List<String> command = new ArrayList<>(List.of("cert", "create", "--out", PKI));
+        // Every certificate is valid for the loopback address.
+        if (!published.isLocal()) {
+            command.add("--host=" + published.host());
+        }
         nodes.forEach(node -> command.add(node + "=" + node));
         try (GenericContainer<?> tool = container()) {
             tool.withNetworkMode("none")

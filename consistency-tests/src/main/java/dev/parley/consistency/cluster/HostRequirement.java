@@ -6,8 +6,12 @@ import java.util.List;
 /** Something that a fault or workload needs from the machine that runs the suite, beyond Docker's API and published ports. */
 public enum HostRequirement {
     LINUX("Linux"),
-    /** The data directories of containers must belong to the image's user, and the suite changes and mounts them. */
-    ROOT("the containers' data directories on the host; run the suite as root on Linux"),
+    /**
+     * The data directories of containers must belong to the image's user, and the suite changes and mounts them. An engine elsewhere would
+     * mount its own directories of the same names, so that a fault would miss them.
+     */
+    ROOT(
+            "the containers' data directories on the host; run the suite as root on Linux, directly on the machine of the Docker engine"),
     BRIDGE("connections from the containers to the host; use a Docker engine that runs directly on this Linux machine,"
             + " not Docker Desktop or rootless Docker"),
     C_COMPILER("Linux and a C compiler named cc; on Debian, install gcc and libc6-dev"),
@@ -20,11 +24,14 @@ public enum HostRequirement {
         this.needAndRemedy = needAndRemedy;
     }
 
-    /** Probes this machine. The probe for {@link #BRIDGE} needs a Docker engine. */
+    /** Probes this machine. The probes for {@link #ROOT} and {@link #BRIDGE} need a Docker engine. */
     public boolean isMet() {
         return switch (this) {
             case LINUX -> System.getProperty("os.name").equals("Linux");
-            case ROOT -> LINUX.isMet() && succeeds("[ \"$(id -u)\" = 0 ]");
+            case ROOT ->
+                LINUX.isMet()
+                        && succeeds("[ \"$(id -u)\" = 0 ]")
+                        && PublishedAddress.ofEngine().isLocal();
             case BRIDGE -> DockerNetwork.hasGatewayOnThisMachine();
             case C_COMPILER -> LINUX.isMet() && succeeds("command -v cc");
             case FAKETIME -> Files.exists(FakeTime.LIBRARY);
