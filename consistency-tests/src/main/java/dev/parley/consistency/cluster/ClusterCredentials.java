@@ -22,8 +22,12 @@ public final class ClusterCredentials {
     /** The credentials for a cluster that has neither TLS nor access control. */
     public static final ClusterCredentials NONE = new ClusterCredentials(Optional.empty(), Map.of(), Map.of());
 
-    private static final Set<String> VARIABLES =
-            Set.of("PARLEY_CA_FILE", "PARLEY_ACCESS_FILE", "PARLEY_CERTIFICATE_FILE", "PARLEY_CERTIFICATE_KEY_FILE");
+    private static final Set<String> VARIABLES = Set.of(
+            "PARLEY_CA_FILE",
+            "PARLEY_ACCESS_FILE",
+            "PARLEY_CERTIFICATE_FILE",
+            "PARLEY_CERTIFICATE_KEY_FILE",
+            "PARLEY_CERTIFICATE_PASSWORD_FILE");
     private static final Pattern TOKEN = Pattern.compile("(?:Authorization: Bearer |(?=eyJ))([!-~]+)");
 
     private final Optional<SSLContext> tls;
@@ -66,9 +70,11 @@ public final class ClusterCredentials {
         Function<String, Optional<Path>> file =
                 name -> Optional.ofNullable(given.get(name)).map(Path::of);
         Optional<Path> caFile = file.apply("PARLEY_CA_FILE");
-        Optional<TlsFiles.Identity> identity = file.apply("PARLEY_CERTIFICATE_FILE")
-                .map(certificate -> new TlsFiles.Identity(
-                        certificate, file.apply("PARLEY_CERTIFICATE_KEY_FILE").orElse(certificate)));
+        Optional<ClientCertificate> identity = file.apply("PARLEY_CERTIFICATE_FILE")
+                .map(certificate -> new ClientCertificate(
+                        certificate,
+                        file.apply("PARLEY_CERTIFICATE_KEY_FILE").orElse(certificate),
+                        file.apply("PARLEY_CERTIFICATE_PASSWORD_FILE")));
         Optional<SSLContext> tls = caFile.isPresent() || identity.isPresent()
                 ? Optional.of(TlsFiles.context(caFile, Optional.empty(), identity))
                 : Optional.empty();

@@ -7,13 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.KeyStore;
-import java.security.PrivateKey;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.security.cert.PKIXBuilderParameters;
-import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -22,8 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.net.ssl.CertPathTrustManagerParameters;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
@@ -32,9 +27,6 @@ final class TlsFiles {
     private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([A-Z ]+)-----([^-]*)-----END \\1-----");
     private static final int BYTES_MAX = 4 << 20;
 
-    /** The files of a client certificate, which may both be the same. */
-    record Identity(Path certificate, Path key) {}
-
     private TlsFiles() {}
 
     /**
@@ -42,11 +34,11 @@ final class TlsFiles {
      * @param time at which certificates must be valid, if not now
      * @throws ClusterException if a file cannot be used
      */
-    static SSLContext context(Optional<Path> caFile, Optional<Instant> time, Optional<Identity> identity) {
+    static SSLContext context(Optional<Path> caFile, Optional<Instant> time, Optional<ClientCertificate> identity) {
         try {
             SSLContext tls = SSLContext.getInstance("TLS");
             tls.init(
-                    identity.isPresent() ? keyManagers(identity.get()) : null,
+                    identity.isPresent() ? identity.get().keyManagers() : null,
                     caFile.isPresent() ? trust(caFile.get(), time).getTrustManagers() : null,
                     null);
             return tls;
@@ -69,29 +61,13 @@ final class TlsFiles {
         return trust;
     }
 
-    private static KeyManager[] keyManagers(Identity identity) throws IOException, GeneralSecurityException {
-        List<Certificate> chain = certificates(identity.certificate());
-        List<byte[]> keys = blocks(identity.key(), "PRIVATE KEY");
-        if (keys.isEmpty()) {
-            throw new ClusterException(identity.key() + " has no unencrypted key in PKCS #8, which the suite needs;"
-                    + " convert the key with openssl pkcs8 -topk8 -nocrypt");
-        }
-        PrivateKey key = KeyFactory.getInstance(chain.getFirst().getPublicKey().getAlgorithm())
-                .generatePrivate(new PKCS8EncodedKeySpec(keys.getFirst()));
-        KeyStore store = emptyStore();
-        store.setKeyEntry("client", key, new char[0], chain.toArray(Certificate[]::new));
-        KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        factory.init(store, new char[0]);
-        return factory.getKeyManagers();
-    }
-
-    private static KeyStore emptyStore() throws IOException, GeneralSecurityException {
+    static KeyStore emptyStore() throws IOException, GeneralSecurityException {
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
         return store;
     }
 
-    private static List<Certificate> certificates(Path file) throws GeneralSecurityException {
+    static List<Certificate> certificates(Path file) throws GeneralSecurityException {
         List<Certificate> certificates = new ArrayList<>();
         for (byte[] encoded : blocks(file, "CERTIFICATE")) {
             certificates.add(
@@ -103,7 +79,7 @@ final class TlsFiles {
         return certificates;
     }
 
-    private static List<byte[]> blocks(Path file, String label) {
+    static List<byte[]> blocks(Path file, String label) {
         try {
             return BLOCK.matcher(text(file))
                     .results()

@@ -5,6 +5,7 @@ import dev.parley.consistency.client.NodeClient;
 import dev.parley.consistency.client.Reply;
 import dev.parley.consistency.cluster.Endpoints;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -17,6 +18,15 @@ final class EndpointRefusal {
     static Optional<String> of(NodeClient node, String prefix) {
         Reply reply = node.send("GET", "/v1/kv?count_only=true&consistency=stale&prefix=" + prefix);
         String name = node.base().toString();
+        String error = reply.describe().toLowerCase(Locale.ROOT);
+        if (refusesCertificate(error)) {
+            return Optional.of(
+                    node.credentials().environment().containsKey("PARLEY_CERTIFICATE_FILE")
+                            ? name
+                                    + " does not trust the client certificate in PARLEY_CERTIFICATE_FILE; use one that the cluster's CA has issued and that has not expired"
+                            : name
+                                    + " requires a client certificate; set PARLEY_CERTIFICATE_FILE to a file with a certificate and its key");
+        }
         if (reply.status() == 401) {
             return Optional.of(
                     node.credentials().environment().containsKey("PARLEY_ACCESS_FILE")
@@ -27,13 +37,9 @@ final class EndpointRefusal {
             return Optional.of(name + " does not let this user read the keys below " + prefix
                     + "; set PARLEY_ACCESS_FILE to the token of a user who may read and write there");
         }
-        String error = reply.describe().toLowerCase(Locale.ROOT);
         if (error.contains("pkix") || error.contains("certificate_unknown")) {
             return Optional.of("the certificate of " + name
                     + " cannot be verified; check the host name, and set PARLEY_CA_FILE to the certificate of its CA");
-        }
-        if (error.contains("certificate_required") || error.contains("bad_certificate")) {
-            return Optional.of(name + " requires a client certificate that it trusts; set PARLEY_CERTIFICATE_FILE");
         }
         if (error.contains("plaintext connection") || error.contains("unsupported or unrecognized ssl")) {
             return Optional.of(name + " does not use TLS; begin its URL with http://");
@@ -42,6 +48,19 @@ final class EndpointRefusal {
             return Optional.of(name + " requires TLS; begin its URL with https://");
         }
         return Optional.empty();
+    }
+
+    /** A node refuses with a response. A proxy, or a node that cannot verify the certificate, refuses with an alert of TLS. */
+    private static boolean refusesCertificate(String error) {
+        return error.contains("certificate-required")
+                || (error.contains("received fatal alert")
+                        && (error.contains("certificate") || error.contains("unknown_ca")));
+    }
+
+    /** Returns the sentence, without a period, for a node that has not responded for so long. */
+    static String unreachable(URI url, Duration waited) {
+        return url + " did not respond within " + waited.toSeconds()
+                + " s; check the address, and that the node is running";
     }
 
     private static boolean speaksTls(String plainUrl) {

@@ -164,10 +164,17 @@ public final class TestContext implements AutoCloseable {
     }
 
     public void awaitReady(Machine machine) {
-        if (!Polling.await(() -> acceptsSuite(machine) && isReady(machine), READY_WITHIN)) {
-            throw new ClusterException(
-                    machine.name() + " was not ready within " + READY_WITHIN.toSeconds() + " s; " + describeNodes());
+        awaitReady(machine, READY_WITHIN);
+    }
+
+    void awaitReady(Machine machine, Duration atMost) {
+        if (Polling.await(() -> acceptsSuite(machine) && isReady(machine), atMost)) {
+            return;
         }
+        throw new ClusterException(
+                cluster.isBorrowed() && MachineProbe.status(machine, "GET", "/livez") == 0
+                        ? EndpointRefusal.unreachable(machine.url(), atMost)
+                        : machine.name() + " was not ready within " + atMost.toSeconds() + " s; " + describeNodes());
     }
 
     /** @throws ClusterException if waiting for somebody else's node is pointless */

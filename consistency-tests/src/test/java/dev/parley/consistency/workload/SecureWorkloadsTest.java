@@ -16,7 +16,9 @@ import dev.parley.consistency.cluster.NodeBuild;
 import dev.parley.consistency.run.Plan;
 import dev.parley.consistency.run.Runner;
 import dev.parley.consistency.run.Steps;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -36,7 +38,7 @@ class SecureWorkloadsTest {
     private static final int OPERATIONS_FOR_ONE_BACKUP = 95;
 
     @Test
-    void configAndBackupAreValidWithAccessControl(@TempDir Path directory) throws InterruptedException {
+    void configAndBackupAreValidWithAccessControl(@TempDir Path directory) throws IOException, InterruptedException {
         var secureNode = new Docker.Kind(NodeBuild.IMAGE, 1, 0, Map.of(), false, false, true, Optional.empty());
         try (Cluster cluster = Docker.withVolumes(secureNode, directory.resolve("nodes"))) {
             assertValid(cluster, "backup", OPERATIONS_FOR_ONE_BACKUP);
@@ -45,6 +47,9 @@ class SecureWorkloadsTest {
             Machine node = cluster.machines().getFirst();
             Map<String, String> variables = new HashMap<>(node.credentials().environment());
             assertValid(borrowed(node, variables), "presence", 24);
+            Path wrongToken = Files.writeString(directory.resolve("wrong"), "Authorization: Bearer parley_00_wrong");
+            variables.put("PARLEY_ACCESS_FILE", wrongToken.toString());
+            assertRefused(borrowed(node, variables), "rejects the token in PARLEY_ACCESS_FILE");
             variables.remove("PARLEY_ACCESS_FILE");
             assertRefused(borrowed(node, variables), "set PARLEY_ACCESS_FILE");
             assertRefused(borrowed(node, Map.of()), "set PARLEY_CA_FILE");
