@@ -113,7 +113,7 @@ final class ConfigHistoryChecker implements Checker {
         }
 
         private void change(Operation change) {
-            long number = number(change.input(), "change");
+            long number = change.number(change.input(), "change", 0);
             requested.add(number);
             TreeSet<Long> revisions = new TreeSet<>(committed.revisionsOf(number));
             String name = "Change " + number;
@@ -246,7 +246,7 @@ final class ConfigHistoryChecker implements Checker {
         }
 
         private static long revision(Operation operation) {
-            return number(operation.result(), "revision");
+            return operation.number(operation.result(), "revision", 0);
         }
 
         private static long number(Json json, String name) {

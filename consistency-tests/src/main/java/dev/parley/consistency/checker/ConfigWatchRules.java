@@ -22,7 +22,7 @@ final class ConfigWatchRules {
         var judgement = new Judgement(Rule.WRONG_EVENTS, Rule.SILENT_WATCH, Rule.STRANDED_WATCH);
         for (Operation watch : Operations.successful(operations, "watch")) {
             checkEvents(watch, committed, judgement);
-            long through = watch.output().get("through").asLong(0);
+            long through = watch.outputNumber("through");
             if (watch.output().get("due") instanceof Json.Int(long due)) {
                 judgement.apply(
                         Rule.SILENT_WATCH,
@@ -50,7 +50,7 @@ final class ConfigWatchRules {
                 .toList();
         List<Json> expected = new ArrayList<>();
         committed
-                .between(seen.get("from").asLong(0), seen.get("through").asLong(0))
+                .between(watch.outputNumber("from"), watch.outputNumber("through"))
                 .forEach((revision, values) -> expected.add(Json.array(Json.of(revision), new Json.Obj(values))));
         if (!delivered.isEmpty() || !expected.isEmpty()) {
             judgement.apply(

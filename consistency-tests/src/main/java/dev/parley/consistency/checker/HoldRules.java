@@ -39,7 +39,7 @@ final class HoldRules {
         long taken = 0;
         for (Boundary boundary : boundaries(holds)) {
             Operation hold = boundary.hold();
-            long permits = hold.output().get("permits").asLong(1);
+            long permits = hold.number(hold.output(), "permits", 1);
             if (!boundary.isStart()) {
                 current.remove(hold.id());
                 taken -= permits;
@@ -50,7 +50,7 @@ final class HoldRules {
             taken += permits;
             judgement.apply(
                     Rule.OVERLAPPING_HOLDS,
-                    taken <= hold.output().get("limit").asLong(1),
+                    taken <= hold.number(hold.output(), "limit", 1),
                     () -> "Token " + token(hold) + " was granted although there was no room: the holder of token "
                             + token(oldest) + " had not released it, and its lease had not run out.",
                     hold,
@@ -62,8 +62,8 @@ final class HoldRules {
     private static List<Boundary> boundaries(List<Operation> holds) {
         List<Boundary> boundaries = new ArrayList<>();
         for (Operation hold : holds) {
-            long from = hold.output().get("held").get("from").asLong(0);
-            long until = hold.output().get("held").get("until").asLong(0);
+            long from = hold.number(hold.output().get("held"), "from", 0);
+            long until = hold.number(hold.output().get("held"), "until", 0);
             if (from < until) {
                 boundaries.add(new Boundary(from, true, hold));
                 boundaries.add(new Boundary(until, false, hold));
@@ -74,6 +74,6 @@ final class HoldRules {
     }
 
     static long token(Operation hold) {
-        return hold.output().get("token").asLong(0);
+        return hold.outputNumber("token");
     }
 }

@@ -43,7 +43,7 @@ final class Judgement {
      */
     void applyDeadline(Rule rule, Json wait, String failure, Operation operation) {
         boolean happened = wait.get("happened").isTrue();
-        long healthyMillis = wait.get("healthy_ms").asLong(0);
+        long healthyMillis = operation.number(wait, "healthy_ms", 0);
         if (happened || healthyMillis >= Rule.DEADLINE.toMillis()) {
             apply(rule, happened, () -> failure + " for another " + healthyMillis / 1_000 + " s.", operation);
         }

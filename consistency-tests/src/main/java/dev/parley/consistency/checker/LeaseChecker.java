@@ -50,8 +50,8 @@ final class LeaseChecker implements Checker {
                 () -> "A read showed only one of the two keys of a lease.",
                 expiry);
         if (seen.get("happened").isTrue()) {
-            long lasted = seen.get("lasted_ms").asLong(0);
-            long ttl = seen.get("ttl_ms").asLong(0);
+            long lasted = expiry.outputNumber("lasted_ms");
+            long ttl = expiry.outputNumber("ttl_ms");
             judgement.apply(
                     Rule.EARLY,
                     lasted >= ttl,

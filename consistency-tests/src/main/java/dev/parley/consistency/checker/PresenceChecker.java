@@ -24,8 +24,9 @@ final class PresenceChecker implements Checker {
         List<Operation> operations = Operations.pair(history);
         for (Operation member : Operations.successful(operations, "member")) {
             Json seen = member.output();
-            long ttl = seen.get("ttl_ms").asLong(0);
-            if (seen.get("left_after_ms") instanceof Json.Int(long lasted)) {
+            long ttl = member.outputNumber("ttl_ms");
+            if (!seen.get("left_after_ms").isNull()) {
+                long lasted = member.outputNumber("left_after_ms");
                 judgement.apply(
                         Rule.EARLY_LEFT,
                         lasted >= ttl,

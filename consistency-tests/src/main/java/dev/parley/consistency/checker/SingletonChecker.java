@@ -128,6 +128,6 @@ public final class SingletonChecker implements Checker {
     }
 
     private static long token(Operation operation) {
-        return operation.output().get("token").asLong(0);
+        return operation.outputNumber("token");
     }
 }

@@ -132,6 +132,10 @@ final class CheckCommand implements Callable<Integer> {
         try {
             history = HistoryReader.read(file);
             verdict = Evidence.require(model, history, checker.check(history, limits));
+        } catch (MalformedHistoryException malformed) {
+            // A checker knows only the line, and the command may have been given several files.
+            String problem = String.valueOf(malformed.getMessage());
+            throw problem.startsWith(file + ":") ? malformed : new MalformedHistoryException(file + ": " + problem);
         } catch (OutOfMemoryError tooLarge) {
             long mib = Runtime.getRuntime().maxMemory() >> 20;
             history = new History(file.toString(), List.of());

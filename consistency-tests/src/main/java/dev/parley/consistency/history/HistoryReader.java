@@ -4,6 +4,7 @@ import dev.parley.consistency.json.Json;
 import dev.parley.consistency.json.JsonParser;
 import dev.parley.consistency.json.JsonSyntaxException;
 import java.io.BufferedReader;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
 
 /**
  * Reads histories in JSON lines: one event a line, in the order of real time. Blank lines and unknown fields are
@@ -43,6 +45,8 @@ public final class HistoryReader {
             throw new MalformedHistoryException(file + ": the file is not UTF-8 text");
         } catch (NoSuchFileException missing) {
             throw new MalformedHistoryException(file + ": the file does not exist");
+        } catch (EOFException | ZipException damaged) {
+            throw new MalformedHistoryException(file + ": the file is truncated, or is not in gzip format");
         } catch (IOException unreadable) {
             throw new MalformedHistoryException(file + ": the file cannot be read: " + unreadable.getMessage());
         }
@@ -97,7 +101,7 @@ public final class HistoryReader {
         String process = process(source, line, fields.get("process"));
         String f = fields.get("f").asText();
         if (f.isEmpty() && !process.equals(HistoryEvent.NEMESIS)) {
-            throw new MalformedHistoryException(source, line, "field f, the name of the operation, is missing");
+            throw wrongField(source, line, "f", "the name of an operation", fields.get("f"));
         }
         // Keys are compared as text, so that 7 and "7" are one key.
         String key = fields.get("key").isNull() ? "" : fields.get("key").plainText();
@@ -118,8 +122,7 @@ public final class HistoryReader {
             // Jepsen writes the name with a colon.
             return process.plainText().equals(":nemesis") ? HistoryEvent.NEMESIS : process.plainText();
         }
-        throw new MalformedHistoryException(
-                source, line, "field process must be a whole number or \"nemesis\", not " + quote(process));
+        throw wrongField(source, line, "process", "a whole number or \"nemesis\"", process);
     }
 
     private static HistoryEvent.Type type(String source, int line, Json type) {
@@ -128,8 +131,16 @@ public final class HistoryReader {
                 return known;
             }
         }
-        throw new MalformedHistoryException(
-                source, line, "field type must be invoke, ok, fail or info, not " + quote(type));
+        throw wrongField(source, line, "type", "invoke, ok, fail or info", type);
+    }
+
+    private static MalformedHistoryException wrongField(
+            String source, int line, String name, String expected, Json actual) {
+        return new MalformedHistoryException(
+                source,
+                line,
+                "the field " + name + " must be " + expected
+                        + (actual.isNull() ? ", but is missing" : ", not " + quote(actual)));
     }
 
     private static String quote(Json json) {

@@ -93,6 +93,25 @@ public record Operation(
         throw malformed("the value of a " + f + " must be a list, not " + output.text());
     }
 
+    /**
+     * Returns a number in the argument or result of this operation, or {@code otherwise} if it is missing. A default in place of another
+     * type would turn a mistake in the format into a verdict.
+     *
+     * @throws MalformedHistoryException if the field is not a whole number
+     */
+    public long number(Json object, String field, long otherwise) {
+        Json value = object.get(field);
+        if (!value.isNull() && !(value instanceof Json.Int)) {
+            throw malformed("the field " + field + " must be a whole number, not " + value.text());
+        }
+        return value.asLong(otherwise);
+    }
+
+    /** Returns a number in the {@link #output}, or 0 if it is missing. */
+    public long outputNumber(String field) {
+        return number(output, field, 0);
+    }
+
     /** The expected and the new value of a compare-and-set. */
     public List<Json> exchange() {
         if (argument().items().size() == 2) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -53,10 +54,13 @@ public final class JsonParser {
                 throw malformed("unexpected text after the value");
             }
             return value;
-        } catch (JsonEOFException truncated) {
-            throw malformed("the text ends too early");
+        } catch (StreamConstraintsException excessive) {
+            throw malformed("a number is too long or the nesting is too deep");
         } catch (JsonProcessingException invalid) {
-            throw malformed(invalid.getOriginalMessage());
+            // Jackson's own messages name its classes and options, which mean nothing to a user.
+            boolean isTruncated = invalid instanceof JsonEOFException
+                    || String.valueOf(invalid.getOriginalMessage()).startsWith("Unexpected end-of-input");
+            throw malformed(isTruncated ? "the text ends too early" : "the syntax is wrong");
         } catch (NumberFormatException | ArithmeticException outOfRange) {
             throw malformed("the number is out of range");
         }
