@@ -70,8 +70,8 @@ public final class ClusterCredentials {
         Function<String, Optional<Path>> file =
                 name -> Optional.ofNullable(given.get(name)).map(Path::of);
         Optional<Path> caFile = file.apply("PARLEY_CA_FILE");
-        Optional<ClientCertificate> identity = file.apply("PARLEY_CERTIFICATE_FILE")
-                .map(certificate -> new ClientCertificate(
+        Optional<ClientKeyFiles> identity = file.apply("PARLEY_CERTIFICATE_FILE")
+                .map(certificate -> new ClientKeyFiles(
                         certificate,
                         file.apply("PARLEY_CERTIFICATE_KEY_FILE").orElse(certificate),
                         file.apply("PARLEY_CERTIFICATE_PASSWORD_FILE")));

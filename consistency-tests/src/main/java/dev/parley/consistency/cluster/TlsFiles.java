@@ -34,7 +34,7 @@ final class TlsFiles {
      * @param time at which certificates must be valid, if not now
      * @throws ClusterException if a file cannot be used
      */
-    static SSLContext context(Optional<Path> caFile, Optional<Instant> time, Optional<ClientCertificate> identity) {
+    static SSLContext context(Optional<Path> caFile, Optional<Instant> time, Optional<ClientKeyFiles> identity) {
         try {
             SSLContext tls = SSLContext.getInstance("TLS");
             tls.init(

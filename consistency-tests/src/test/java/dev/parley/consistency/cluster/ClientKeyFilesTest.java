@@ -10,11 +10,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The files are those with which the readers of the nodes and of the Java client are tested. */
-final class ClientCertificateTest {
+final class ClientKeyFilesTest {
     private static final Path FILES = Path.of("../coordination/src/test/resources/tls");
 
-    private static ClientCertificate of(String certificate, String key, String password) {
-        return new ClientCertificate(
+    private static ClientKeyFiles of(String certificate, String key, String password) {
+        return new ClientKeyFiles(
                 FILES.resolve(certificate),
                 FILES.resolve(key),
                 password.isEmpty() ? Optional.empty() : Optional.of(FILES.resolve(password)));

@@ -29,7 +29,7 @@ import javax.net.ssl.KeyManagerFactory;
  * The PEM files of a client certificate and its key, which may both be the same file. The key may be in PKCS #1, SEC 1 or PKCS #8, and only
  * the last may be encrypted.
  */
-record ClientCertificate(Path certificateFile, Path keyFile, Optional<Path> passwordFile) {
+record ClientKeyFiles(Path certificateFile, Path keyFile, Optional<Path> passwordFile) {
     private static final String CONVERSION = "convert the key with openssl pkcs8 -topk8 -v2 aes256";
     private static final int DER_SEQUENCE = 0x30;
     private static final int DER_OCTETS = 0x04;
