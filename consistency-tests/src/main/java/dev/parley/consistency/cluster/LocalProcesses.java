@@ -92,13 +92,24 @@ public final class LocalProcesses implements Cluster {
                     nodes > 1 ? ports.get(i)[3] : 0));
         }
         Directories.create(directory);
-        Runtime.getRuntime().addShutdownHook(new Thread(this::close));
         if (diskDelays) {
             Path real = Directories.realPath(directory);
             machines.forEach(machine ->
                     machine.installDiskDelays(real.resolve(machine.name() + "-delays"), real.resolve(machine.name())));
         }
         machines.forEach(prepare);
+        start();
+    }
+
+    /** The lock makes a signal wait for the nodes that are being started, so that it leaves none behind. */
+    private synchronized void start() {
+        try {
+            Runtime.getRuntime().addShutdownHook(new Thread(this::close));
+        } catch (IllegalStateException exiting) {
+            // After a signal has ended a restored node, the workload backup tries to start another.
+            close();
+            throw new ClusterException("the suite starts no nodes while it exits", exiting);
+        }
         machines.forEach(Machine::start);
     }
 
@@ -168,7 +179,7 @@ public final class LocalProcesses implements Cluster {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         if (!closed.compareAndSet(false, true)) {
             return;
         }
