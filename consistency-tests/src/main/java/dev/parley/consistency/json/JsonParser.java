@@ -9,7 +9,6 @@ import com.fasterxml.jackson.core.io.JsonEOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +26,11 @@ public final class JsonParser {
             // Member names are often keys of the store, which seldom repeat.
             .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
             .build();
+
+    private static final RecentValues<Json> SCALARS = new RecentValues<>();
+
+    /** The cache outlives the documents, so it must not hold large values. */
+    private static final int SHARED_LENGTH_MAX = 64;
 
     private final com.fasterxml.jackson.core.JsonParser tokens;
 
@@ -70,12 +74,16 @@ public final class JsonParser {
         return switch (token) {
             case START_OBJECT -> object();
             case START_ARRAY -> array();
-            case VALUE_STRING -> Json.of(tokens.getText());
-            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> Json.number(tokens.getDecimalValue());
+            case VALUE_STRING -> text(tokens.getText());
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> SCALARS.share(Json.number(tokens.getDecimalValue()));
             case VALUE_TRUE, VALUE_FALSE -> Json.of(tokens.getBooleanValue());
             case VALUE_NULL -> Json.NULL;
             case null, default -> throw malformed("expected a value");
         };
+    }
+
+    private static Json text(String value) {
+        return value.length() <= SHARED_LENGTH_MAX ? SCALARS.share(Json.of(value)) : Json.of(value);
     }
 
     private Json object() throws IOException {
@@ -83,7 +91,7 @@ public final class JsonParser {
         for (String name = tokens.nextFieldName(); name != null; name = tokens.nextFieldName()) {
             members.put(name, value(tokens.nextToken()));
         }
-        return new Json.Obj(Collections.unmodifiableMap(members));
+        return new Json.Obj(CompactMembers.of(members));
     }
 
     private Json array() throws IOException {

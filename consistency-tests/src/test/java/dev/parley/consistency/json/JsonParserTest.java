@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -16,6 +18,21 @@ class JsonParserTest {
         assertEquals(SAMPLE, JsonParser.parse(SAMPLE).text());
         assertEquals(Json.of(100), JsonParser.parse(" 1.0e2\r\n"));
         assertEquals(Json.of(2), JsonParser.parse("{\"a\":1,\"a\":2}").get("a"));
+    }
+
+    @Test
+    void objectsOfAnySizeEqualThoseThatWereNotParsed() {
+        Map<String, Json> members = new LinkedHashMap<>();
+        for (int i = 40; i > 0; i--) {
+            var built = new Json.Obj(members);
+            Json parsed = JsonParser.parse(built.text());
+
+            assertEquals(built, parsed);
+            assertEquals(parsed, built);
+            assertEquals(built.hashCode(), parsed.hashCode());
+            assertEquals(built.text(), parsed.text());
+            members.put("name" + i, i % 2 == 0 ? Json.NULL : Json.of("text" + i));
+        }
     }
 
     @Test
