@@ -14,11 +14,11 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes valid histories for {@link CheckerBench}, with the operations and fields that the workloads record. Operations take effect one after
- * the other, but each completes only when its client begins the next one, so that eight are always open.
+ * Writes valid histories for {@link CheckerBench}, with the operations and fields that the workloads record. Operations take effect one
+ * after the other, but each completes only when its client begins the next one, so that eight are always open.
  *
- * <p>To add a model, write a method that calls {@link #ok} while the history {@link #hasRoom}, and add it to {@link #MODELS}. An apostrophe in
- * its JSON stands for a quotation mark.
+ * <p>To add a model, write a method that calls {@link #ok} while the history {@link #hasRoom}, and add it to {@link #MODELS}. An
+ * apostrophe in its JSON stands for a quotation mark.
  */
 @NullMarked
 final class BenchHistories {
@@ -187,7 +187,8 @@ final class BenchHistories {
                     change("rollback", before, ",'to':" + (first - 1));
                 }
                 record("fail", "set", "", "{'change':" + operations + ",'values':" + object(Map.of(path, 0L)) + "}", null, "");
-                ok("watch", "", "'stream'", "{'from':" + first + ",'through':" + revision + ",'due':" + revision + ",'changes':" + unwatched + "}");
+                String range = "'from':" + first + ",'through':" + revision + ",'due':" + revision;
+                ok("watch", "", "'stream'", "{" + range + ",'changes':" + unwatched + "}");
                 unwatched.clear();
             }
             ok("cut-off", "", "'n2'", "{" + WAITED + "}");
@@ -238,7 +239,8 @@ final class BenchHistories {
 
     private void record(String type, String f, String key, @Nullable Object input, @Nullable Object output, String furtherFields) {
         int client = operations++ % CLIENTS;
-        String common = "'process':" + client + ",'f':'" + f + (key.isEmpty() ? "" : "','key':'" + key) + "','node':'n" + client % NODES + "'";
+        String keyField = key.isEmpty() ? "" : ",'key':'" + key + "'";
+        String common = "'process':" + client + ",'f':'" + f + "'" + keyField + ",'node':'n" + client % NODES + "'";
         String previous = completions.put(client, common + ",'type':'" + type + "','value':" + output + furtherFields);
         if (previous != null) {
             print(previous);

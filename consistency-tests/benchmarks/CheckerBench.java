@@ -19,11 +19,12 @@ import java.util.function.IntUnaryOperator;
 /**
  * Shows that a checker needs at most twenty times as long for ten times the history, and that a million events fit into a heap of 1 GB.
  *
- * <pre>java -Xmx1g -cp consistency-tests/target/parley-consistency.jar consistency-tests/benchmarks/CheckerBench.java [events] [model...]</pre>
+ * <pre>cd consistency-tests
+ * java -Xmx1g -cp target/parley-consistency.jar benchmarks/CheckerBench.java [events] [model...]</pre>
  *
- * This command needs JDK 22 or later, which also finds {@link BenchHistories}. Each model is measured in two shapes: with two names, so that
- * each name gets ten times the events, and with ten times the names. The times are those of the checking thread on the processor, so they
- * include neither other programs nor the garbage collector. The exit code is 1 if a checker is too slow.
+ * This command needs JDK 22 or later, which also finds {@link BenchHistories}. Each model is measured in two shapes: with two names, so
+ * that each name gets ten times the events, and with ten times the names. The times are the thread's CPU times, so they include neither
+ * other programs nor the garbage collector. The exit code is 1 if a checker is too slow.
  */
 final class CheckerBench {
     private static final int GROWTH = 10;
