@@ -1,3 +1,4 @@
+import dev.parley.consistency.checker.Rule;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -26,8 +27,10 @@ final class BenchHistories {
             Map.entry("config", BenchHistories::config),
             Map.entry("elections", BenchHistories::elections),
             Map.entry("fenced-writes", BenchHistories::locks),
+            Map.entry("final-values", BenchHistories::finalValues),
             Map.entry("leases", BenchHistories::leases),
             Map.entry("presence", BenchHistories::presence),
+            Map.entry("probes", BenchHistories::probes),
             Map.entry("resumed-readers", BenchHistories::resumedReaders),
             Map.entry("semaphores", BenchHistories::semaphores),
             Map.entry("singletons", BenchHistories::singletons)));
@@ -111,6 +114,30 @@ final class BenchHistories {
         while (hasRoom()) {
             ok("member", anyName(), null, "{" + WAITED + ",'ttl_ms':1000,'left_after_ms':1041}");
             ok("tabs", anyName(), "'user-" + operations + "'", "{" + WAITED + ",'absent':false}");
+        }
+    }
+
+    /** One checker judges the observations of all probes, whatever their rule. Each operation here has two of them. */
+    private void probes() {
+        while (hasRoom()) {
+            String subject = "'rule':'" + Rule.values()[operations % Rule.values().length] + "','subject':'The value of " + anyName() + "'";
+            ok("probe", "", null, "[{" + subject + ",'expected':'1','seen':'1'},{" + subject + "," + WAITED + "}]");
+        }
+    }
+
+    private void finalValues() {
+        Map<String, Integer> values = new TreeMap<>();
+        while (hasRoom()) {
+            String key = anyName() + "/a";
+            ok("delete-range", key, null, null);
+            values.put(key, operations);
+            ok("put", key, operations, operations);
+        }
+        String listed = values.entrySet().stream()
+                .map(value -> "'" + value.getKey() + "':" + value.getValue())
+                .collect(Collectors.joining(",", "{", "}"));
+        for (int node = 0; node < NODES; node++) {
+            ok("list", "", null, listed);
         }
     }
 
