@@ -111,8 +111,11 @@ final class BackupBesideJobsTest {
                                 prefix -> Workloads.named("backup").make(prefix, JAR),
                                 guest.around(Steps.underFaults(none -> Optional.empty())))
                         .verdict();
-                String restored = verdict.facts().getOrDefault("backups_restored", Json.of(0)).text();
-                System.out.println("verdict " + verdict.answer() + " with " + restored + " restored: " + verdict.findings());
+                String restored = verdict.facts()
+                        .getOrDefault("backups_restored", Json.of(0))
+                        .text();
+                System.out.println(
+                        "verdict " + verdict.answer() + " with " + restored + " restored: " + verdict.findings());
             }
         }
     }
@@ -131,7 +134,11 @@ final class BackupBesideJobsTest {
                 .redirectOutput(log.toFile())
                 .start();
         try {
-            ProcessHandle copy = Polling.find(() -> suite.descendants().filter(BackupBesideJobsTest::isNode).findAny(), TIMEOUT)
+            ProcessHandle copy = Polling.find(
+                            () -> suite.descendants()
+                                    .filter(BackupBesideJobsTest::isNode)
+                                    .findAny(),
+                            TIMEOUT)
                     .orElseThrow(() -> new AssertionError("the suite started no copy"));
             besideTheCopy.accept(suite);
             suite.waitFor();
