@@ -17,15 +17,15 @@ import java.util.stream.Collectors;
 
 /** Probes of the parameters of a change, of schemas, and of the configuration's past. */
 final class ConfigProbes {
-    static final List<Probe> ALL = List.of(
-            Probe.always("applied", ConfigProbes::applied),
-            Probe.always("quorum", ConfigProbes::quorum),
-            Probe.always("config-retries", ConfigProbes::retries),
-            Probe.always("config-past", ConfigProbes::past),
-            Probe.always("unchanged", ConfigProbes::unchanged),
-            Probe.always("schema-race", ConfigProbes::schemaRace),
-            Probe.always("service-schema-race", ConfigProbes::serviceSchemaRace),
-            Probe.always("nesting-race", ConfigProbes::nestingRace));
+    static final List<PromiseProbe> ALL = List.of(
+            PromiseProbe.always("applied", ConfigProbes::applied),
+            PromiseProbe.always("quorum", ConfigProbes::quorum),
+            PromiseProbe.always("config-retries", ConfigProbes::retries),
+            PromiseProbe.always("config-past", ConfigProbes::past),
+            PromiseProbe.always("unchanged", ConfigProbes::unchanged),
+            PromiseProbe.always("schema-race", ConfigProbes::schemaRace),
+            PromiseProbe.always("service-schema-race", ConfigProbes::serviceSchemaRace),
+            PromiseProbe.always("nesting-race", ConfigProbes::nestingRace));
 
     private ConfigProbes() {}
 

@@ -10,8 +10,8 @@ import java.util.List;
 
 /** Probes of fences and guards, with every kind of write. */
 final class FenceProbes {
-    static final List<Probe> ALL =
-            List.of(Probe.always("fences", FenceProbes::fences), Probe.always("guards", FenceProbes::guards));
+    static final List<PromiseProbe> ALL = List.of(
+            PromiseProbe.always("fences", FenceProbes::fences), PromiseProbe.always("guards", FenceProbes::guards));
 
     private static final String FENCE = "Parley-Fence";
 

@@ -22,14 +22,14 @@ import java.util.stream.IntStream;
 
 /** Probes of groups, channels and chat rooms. Most need two nodes that reach each other, and so run after the last fault. */
 final class GossipProbes {
-    static final List<Probe> ALL = List.of(
+    static final List<PromiseProbe> ALL = List.of(
             betweenPeers("moving-member", GossipProbes::movingMember),
             betweenPeers("broadcast", GossipProbes::broadcast),
             betweenPeers("channel-order", GossipProbes::channelOrder),
             betweenPeers("deleted-topics", GossipProbes::deletedTopics),
             betweenPeers("chat-reply", GossipProbes::reply),
             betweenPeers("durable-message", GossipProbes::durable),
-            Probe.always("majority-acks", GossipProbes::majorityAcks));
+            PromiseProbe.always("majority-acks", GossipProbes::majorityAcks));
 
     private static final int MESSAGES = 20;
 
@@ -39,8 +39,8 @@ final class GossipProbes {
     private GossipProbes() {}
 
     /** A node is ready before it has reconnected to its peers, and a broadcast in between is lost. */
-    private static Probe betweenPeers(String name, Consumer<ProbeSession> script) {
-        return Probe.afterFaults(name, probe -> {
+    private static PromiseProbe betweenPeers(String name, Consumer<ProbeSession> script) {
+        return PromiseProbe.afterFaults(name, probe -> {
             awaitContact(probe, probe.own(), probe.other(), "/v1/groups/" + probe.name() + "-there");
             awaitContact(probe, probe.other(), probe.own(), "/v1/groups/" + probe.name() + "-back");
             script.accept(probe);

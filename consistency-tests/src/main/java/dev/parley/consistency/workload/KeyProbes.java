@@ -20,15 +20,15 @@ import java.util.stream.IntStream;
 
 /** Probes of reads in the past, listings, conditions, transactions and retries. */
 final class KeyProbes {
-    static final List<Probe> ALL = List.of(
-            Probe.always("current-reads", KeyProbes::currentReads),
-            Probe.always("past-reads", KeyProbes::pastReads),
-            Probe.always("pages", KeyProbes::pages),
-            Probe.always("min-revision", KeyProbes::minRevision),
-            Probe.always("key-conditions", KeyProbes::conditions),
-            Probe.always("transaction", KeyProbes::transaction),
-            Probe.always("bulk", KeyProbes::bulk),
-            Probe.always("retries", KeyProbes::retries));
+    static final List<PromiseProbe> ALL = List.of(
+            PromiseProbe.always("current-reads", KeyProbes::currentReads),
+            PromiseProbe.always("past-reads", KeyProbes::pastReads),
+            PromiseProbe.always("pages", KeyProbes::pages),
+            PromiseProbe.always("min-revision", KeyProbes::minRevision),
+            PromiseProbe.always("key-conditions", KeyProbes::conditions),
+            PromiseProbe.always("transaction", KeyProbes::transaction),
+            PromiseProbe.always("bulk", KeyProbes::bulk),
+            PromiseProbe.always("retries", KeyProbes::retries));
 
     private static final long FAR_AHEAD = 1_000_000_000;
 

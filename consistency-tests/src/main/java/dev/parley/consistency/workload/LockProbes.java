@@ -19,15 +19,15 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Probes of leases, and of the queues of locks, semaphores and elections. */
 final class LockProbes {
-    static final List<Probe> ALL = List.of(
-            Probe.always("lease-keys", LockProbes::leaseKeys),
-            Probe.always("key-ttl", LockProbes::keyTtl),
-            Probe.always("queue", LockProbes::queue),
-            Probe.always("mixed-queue", LockProbes::mixedQueue),
-            Probe.always("departed-waiters", LockProbes::departedWaiters),
-            Probe.always("late-grant", LockProbes::lateGrant),
-            Probe.always("repeated-acquisition", LockProbes::repeatedAcquisition),
-            Probe.always("election-stream", LockProbes::electionStream));
+    static final List<PromiseProbe> ALL = List.of(
+            PromiseProbe.always("lease-keys", LockProbes::leaseKeys),
+            PromiseProbe.always("key-ttl", LockProbes::keyTtl),
+            PromiseProbe.always("queue", LockProbes::queue),
+            PromiseProbe.always("mixed-queue", LockProbes::mixedQueue),
+            PromiseProbe.always("departed-waiters", LockProbes::departedWaiters),
+            PromiseProbe.always("late-grant", LockProbes::lateGrant),
+            PromiseProbe.always("repeated-acquisition", LockProbes::repeatedAcquisition),
+            PromiseProbe.always("election-stream", LockProbes::electionStream));
 
     private static final Duration TTL = Duration.ofSeconds(1);
     private static final String WAIT = "'wait':'" + ProbeSession.LONG_WAIT.toSeconds() + "s'";

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * One execution of a {@link Probe}. It records what the client expected and what it saw, which the model {@code probes} compares.
+ * One execution of a {@link PromiseProbe}. It records what the client expected and what it saw, which the model {@code probes} compares.
  *
  * <p>The script writes through the client's {@link #own} node and reads through {@link #other}, so every read also tests that it is
  * linearizable. A request that gets no definite answer ends the probe with {@link InconclusiveProbe}; earlier observations still count.

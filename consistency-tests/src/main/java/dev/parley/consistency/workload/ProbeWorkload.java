@@ -14,14 +14,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
- * Runs the {@link Probe probes} in turn. The other workloads send a few kinds of requests under contention; the probes try each promise
+ * Runs the {@link PromiseProbe probes} in turn. The other workloads send a few kinds of requests under contention; the probes try each promise
  * with every kind of request and every parameter that it covers.
  */
 public final class ProbeWorkload implements Workload {
     static final String GUARANTEE =
             "conditions, fences, retries, waits and streams work in every request that has them";
 
-    private static final List<Probe> ALL = Stream.of(
+    private static final List<PromiseProbe> ALL = Stream.of(
                     KeyProbes.ALL,
                     WatchProbes.ALL,
                     FenceProbes.ALL,
@@ -33,10 +33,10 @@ public final class ProbeWorkload implements Workload {
             .toList();
 
     private final String prefix;
-    private final List<Probe> probes;
+    private final List<PromiseProbe> probes;
     private final AtomicLong turns = new AtomicLong();
     private final AtomicLong executions = new AtomicLong();
-    private final Set<Probe> completed = ConcurrentHashMap.newKeySet();
+    private final Set<PromiseProbe> completed = ConcurrentHashMap.newKeySet();
 
     /** The items that may still exist, by the targets of their deletions. */
     private final Set<String> leftovers = ConcurrentHashMap.newKeySet();
@@ -47,23 +47,23 @@ public final class ProbeWorkload implements Workload {
         this(prefix, ALL);
     }
 
-    private ProbeWorkload(String prefix, List<Probe> probes) {
+    private ProbeWorkload(String prefix, List<PromiseProbe> probes) {
         this.prefix = prefix;
         this.probes = probes;
     }
 
     /** Returns the names of all probes. */
     public static List<String> names() {
-        return ALL.stream().map(Probe::name).toList();
+        return ALL.stream().map(PromiseProbe::name).toList();
     }
 
     /** Returns a workload that repeats one probe, in a run without faults. */
     public static Workload only(String name, String prefix) {
-        Probe probe = ALL.stream()
+        PromiseProbe probe = ALL.stream()
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .orElseThrow();
-        return new ProbeWorkload(prefix, List.of(Probe.always(name, probe.script())));
+        return new ProbeWorkload(prefix, List.of(PromiseProbe.always(name, probe.script())));
     }
 
     @Override
@@ -75,7 +75,7 @@ public final class ProbeWorkload implements Workload {
     @Override
     public Call next(int client, Random random) {
         while (true) {
-            Probe probe = probes.get((int) (turns.getAndIncrement() % probes.size()));
+            PromiseProbe probe = probes.get((int) (turns.getAndIncrement() % probes.size()));
             if (!probe.needsHealthyCluster()) {
                 return call(probe, random.nextLong());
             }
@@ -91,7 +91,7 @@ public final class ProbeWorkload implements Workload {
                 .toList();
     }
 
-    private Call call(Probe probe, long seed) {
+    private Call call(PromiseProbe probe, long seed) {
         return new Call(probe.name(), "", Json.NULL, own -> {
             var random = new Random(seed);
             List<NodeClient> others = nodes.stream()
@@ -105,7 +105,7 @@ public final class ProbeWorkload implements Workload {
         });
     }
 
-    private Completion execute(Probe probe, ProbeSession session) {
+    private Completion execute(PromiseProbe probe, ProbeSession session) {
         try {
             probe.script().accept(session);
             completed.add(probe);

@@ -11,10 +11,10 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Probes of the registration of a singleton, and of the requests that steer it. */
 final class ProcessProbes {
-    static final List<Probe> ALL = List.of(
-            Probe.always("removed-singleton", ProcessProbes::removed),
-            Probe.always("stopped-singleton", ProcessProbes::stopped),
-            Probe.always("registration-race", ProcessProbes::registrationRace));
+    static final List<PromiseProbe> ALL = List.of(
+            PromiseProbe.always("removed-singleton", ProcessProbes::removed),
+            PromiseProbe.always("stopped-singleton", ProcessProbes::stopped),
+            PromiseProbe.always("registration-race", ProcessProbes::registrationRace));
 
     private ProcessProbes() {}
 

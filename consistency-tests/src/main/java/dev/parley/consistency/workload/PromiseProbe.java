@@ -8,12 +8,12 @@ import java.util.function.Consumer;
  * @param name the operation's name in the history
  * @param needsHealthyCluster whether the promises hold only without faults, as those of gossip between two nodes do
  */
-record Probe(String name, boolean needsHealthyCluster, Consumer<ProbeSession> script) {
-    static Probe always(String name, Consumer<ProbeSession> script) {
-        return new Probe(name, false, script);
+record PromiseProbe(String name, boolean needsHealthyCluster, Consumer<ProbeSession> script) {
+    static PromiseProbe always(String name, Consumer<ProbeSession> script) {
+        return new PromiseProbe(name, false, script);
     }
 
-    static Probe afterFaults(String name, Consumer<ProbeSession> script) {
-        return new Probe(name, true, script);
+    static PromiseProbe afterFaults(String name, Consumer<ProbeSession> script) {
+        return new PromiseProbe(name, true, script);
     }
 }
