@@ -42,7 +42,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("containers")
 class ProcessUpgradeTest {
 
-    private static final Path VERSION_1_1 = Path.of("../http/system-tests/src/test/resources/released/d8884408");
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final Map<String, String> SETTINGS = Map.of(
             "PARLEY_ZOOKEEPER_SESSION_TIMEOUT",
@@ -77,19 +76,27 @@ class ProcessUpgradeTest {
     }
 
     private Path builtJar(String release) throws IOException {
-        Process build = new ProcessBuilder("../.ci/build-release", release)
+        return Files.copy(jarFrom("build-release", release), directory.resolve("overlay.jar"));
+    }
+
+    /** Runs a script in .ci that prints the path of a jar. */
+    private static Path jarFrom(String script, String argument) throws IOException {
+        Process process = new ProcessBuilder("../.ci/" + script, argument)
                 .redirectErrorStream(true)
                 .start();
-        List<String> output = build.inputReader().lines().toList();
-        assertEquals(0, build.onExit().join().exitValue(), output::toString);
-        return Files.copy(Path.of(output.getLast()), directory.resolve("overlay.jar"));
+        List<String> output = process.inputReader().lines().toList();
+        assertEquals(0, process.onExit().join().exitValue(), output::toString);
+        return Path.of(output.getLast());
     }
 
     @Test
     @Tag("exhaustive")
     void processesOfVersion11KeepWorking() throws IOException {
         Path overlay = directory.resolve("overlay.jar");
-        writeJar(overlay, VERSION_1_1.resolve("classes.jar"), VERSION_1_1.resolve("zookeeper.jar"));
+        writeJar(
+                overlay,
+                jarFrom("recorded-jar", "d8884408/classes.jar"),
+                jarFrom("recorded-jar", "d8884408/zookeeper.jar"));
         upgrade(overlay, 14, false);
     }
 

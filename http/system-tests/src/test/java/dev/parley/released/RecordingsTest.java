@@ -2,6 +2,7 @@ package dev.parley.released;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.released.Corrections.Correction;
 import dev.parley.released.Corrections.Line;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -36,6 +38,9 @@ final class RecordingsTest {
         List<String> problems = new ArrayList<>();
         for (String line : Files.readAllLines(folder.resolve("SHA256SUMS"))) {
             String[] sumAndName = line.split(" {2}", 2);
+            if (ReleasedJars.RECORDED.contains(sumAndName[1])) {
+                continue;
+            }
             Path file = files.remove(sumAndName[1]);
             if (file == null || !sha256(file).equals(sumAndName[0])) {
                 problems.add(sumAndName[1] + " was changed or deleted; restore it, and add to corrections.txt instead");
@@ -43,6 +48,14 @@ final class RecordingsTest {
         }
         files.keySet().forEach(name -> problems.add(name + " is new; append its checksum to SHA256SUMS"));
         assertEquals(List.of(), problems);
+    }
+
+    @ParameterizedTest
+    @Tag("extended")
+    @FieldSource("dev.parley.released.ReleasedJars#RECORDED")
+    void theHistoryHasEachRecordedJar(String name) throws IOException, NoSuchAlgorithmException {
+        String line = sha256(ReleasedJars.recorded(name)) + "  " + name;
+        assertTrue(Files.readAllLines(Recordings.FOLDER.resolve("SHA256SUMS")).contains(line), line);
     }
 
     @Test

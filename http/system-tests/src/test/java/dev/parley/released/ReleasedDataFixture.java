@@ -10,7 +10,6 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,41 +37,26 @@ record ReleasedDataFixture(Path folder) {
 
     /**
      * The released build itself. Up to version 1.1, that is its recorded classes and ZooKeeper, with today's other libraries. A library that
-     * breaks the old classes shows as a node of the release that does not start. Later releases are built from git's history, so only
+     * breaks the old classes shows as a node of the release that does not start. Every program comes from git's history, so only
      * extended tests may call this method. {@code -Dreleased.jar.RELEASE=/path/to/parley.jar} runs that jar instead.
      */
     String classPath() {
-        String wholeJar = System.getProperty("released.jar." + folder.getFileName());
+        String release = folder.getFileName().toString();
+        String wholeJar = System.getProperty("released.jar." + release);
         if (wholeJar != null) {
             return wholeJar;
         }
-        if (!Files.exists(folder.resolve("classes.jar"))) {
-            return builtJar();
+        String classes = release + "/classes.jar";
+        if (!ReleasedJars.RECORDED.contains(classes)) {
+            return ReleasedJars.built(release).toString();
         }
-        // The releases before d8884408 have no copy of their own, and used the same minor version.
-        Path zooKeeper = Files.exists(folder.resolve("zookeeper.jar")) ? folder : folder.resolveSibling("d8884408");
+        // The releases before d8884408 have no ZooKeeper of their own, and used the same minor version.
         return Stream.concat(
-                        Stream.of(folder.resolve("classes.jar"), zooKeeper.resolve("zookeeper.jar"))
-                                .map(Path::toString),
+                        Stream.of(classes, "d8884408/zookeeper.jar")
+                                .map(name -> ReleasedJars.recorded(name).toString()),
                         Arrays.stream(TestProgram.CURRENT.classPath().split(File.pathSeparator))
                                 .filter(entry -> !isRecorded(Path.of(entry))))
                 .collect(Collectors.joining(File.pathSeparator));
-    }
-
-    private String builtJar() {
-        try {
-            Process build = new ProcessBuilder(
-                            "../../.ci/build-release", folder.getFileName().toString())
-                    .redirectErrorStream(true)
-                    .start();
-            List<String> output = build.inputReader().lines().toList();
-            if (build.onExit().join().exitValue() != 0) {
-                throw new IllegalStateException(String.join("\n", output));
-            }
-            return output.getLast();
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
     }
 
     private static boolean isRecorded(Path entry) {
