@@ -19,13 +19,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /** Holds the arrows between modules and packages that docs/ARCHITECTURE.md draws. */
-@Tag("slow")
 class ArchitectureTest {
     private static final String STORE = "dev.parley.store..";
     private static final String COORDINATION = "dev.parley.coordination..";
@@ -55,6 +54,12 @@ class ArchitectureTest {
         production = new ClassFileImporter()
                 .withImportOption(ArchitectureTest::isProduction)
                 .importPackages("dev.parley");
+    }
+
+    /** The other quick tests share this JVM, and need the heap that the imported classes occupy. */
+    @AfterAll
+    static void releaseProductionCode() {
+        production = null;
     }
 
     /** ArchUnit's own option does not recognize the tests below {@code target/quick}. */
