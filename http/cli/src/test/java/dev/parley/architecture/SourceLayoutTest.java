@@ -71,8 +71,9 @@ class SourceLayoutTest {
 
     @Test
     void everyLinkOfTheManualLeadsSomewhere() throws IOException {
-        List<Path> pages = Stream.concat(
-                        Stream.of(REPOSITORY.resolve("README.md")), filesBelow(REPOSITORY.resolve("docs")))
+        Stream<Path> readmes = Stream.of("", "store", "coordination", "http", "consistency-tests", ".ci")
+                .map(directory -> REPOSITORY.resolve(directory).resolve("README.md"));
+        List<Path> pages = Stream.concat(readmes, filesBelow(REPOSITORY.resolve("docs")))
                 .filter(file -> file.toString().endsWith(".md"))
                 .toList();
         List<String> dead = new ArrayList<>();
