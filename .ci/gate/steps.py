@@ -59,9 +59,6 @@ def table(repetitions: bool) -> list[Step]:
         Step("gate", ALWAYS, "start", "a", 5, "python3 -B -m unittest discover -s .ci/gate"),
         # Two steps must not download Maven at the same time.
         Step("maven", ON_DEMAND, "start", "b", 15, "./mvnw -B -q validate"),
-        # The libraries' unit tests use timeouts of a few seconds, so they run before the machine gets busy.
-        Step("library-checks", ON_DEMAND, "start", "a", 15,
-             "status=0; for check in http/client-*/check; do $check || status=1; done; exit $status"),
         Step("chart", IN_SHIFTS, "start", "b", 15, ".ci/trials/chart/try"),
 
         # Without --all, this is the README's command, exactly as it stands there. It runs alone, so its duration is what a user sees.
@@ -103,6 +100,9 @@ def table(repetitions: bool) -> list[Step]:
         Step("compose", IN_SHIFTS, "trials", "a", 25, f"{SHORT_LIVED} .ci/trials/compose/try", needs=("base-image",)),
         Step("clients", IN_SHIFTS, "trials", "a", 20, f"{SHORT_LIVED} {PROGRAM} .ci/trials/clients/try", needs=("program",)),
         Step("kubernetes", IN_SHIFTS, "trials", "a", 15, f"{PROGRAM} .ci/trials/kubernetes/try", needs=("program",)),
+        # The libraries' unit tests use timeouts of a few seconds, so they must not run beside Maven's tests, which fill both cores.
+        Step("library-checks", ALWAYS, "trials", "a", 15,
+             "status=0; for check in http/client-*/check; do $check || status=1; done; exit $status"),
 
         *suite_and_stalls,
 

@@ -36,6 +36,10 @@ class SelectionTest(unittest.TestCase):
         for shift in SHIFTS.values():
             self.assertLessEqual({"lint", "extended", "suite", "secure", "stalls"}, set(choose(STEPS, shift)))
 
+    def test_every_shift_checks_the_libraries(self) -> None:
+        for shift in SHIFTS.values():
+            self.assertIn("library-checks", choose(STEPS, shift))
+
     def test_every_shift_runs_the_quick_tests_on_one_jdk(self):
         for shift in SHIFTS.values():
             self.assertEqual(1, len({"tests", "laptop"} & set(choose(STEPS, shift))))
