@@ -3,13 +3,21 @@ package dev.parley.coordination.process;
 import dev.parley.store.command.ProcessSpecification;
 import dev.parley.store.data.MapView;
 import dev.parley.store.view.JobStatus;
+import dev.parley.store.view.LiveMembers;
+import dev.parley.store.view.LiveMembers.LiveMember;
 import dev.parley.store.view.Processes;
 import dev.parley.store.view.Processes.Placement;
 import dev.parley.store.view.Processes.Process;
 import dev.parley.store.view.Workers;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * How a process stands, as those see it who ask.
@@ -74,9 +82,40 @@ public record ProcessStatus(
     }
 
     public static ProcessStatus of(MapView view, Process process) {
-        List<Placement> placements = Processes.placements(view, process.name());
+        return of(
+                view,
+                process,
+                Processes.placements(view, process.name()),
+                placement -> placement.isNodeLive(view),
+                Workers.unconfirmed(view, process.name()),
+                name -> JobStatus.of(view, name));
+    }
+
+    /** Visits all processes in the order of their names. It reads each kind of record in one scan, and not once for each process. */
+    public static void forEach(MapView view, Consumer<ProcessStatus> visitor) {
+        Map<String, Long> memberEpochs =
+                LiveMembers.all(view).stream().collect(Collectors.toMap(LiveMember::node, LiveMember::memberEpoch));
+        Predicate<Placement> isNodeLive =
+                placement -> Objects.equals(memberEpochs.get(placement.node()), placement.memberEpoch());
+        Map<String, List<Workers.Worker>> unconfirmed = Workers.all(view).stream()
+                .filter(Workers.Worker::isUnconfirmed)
+                .collect(Collectors.groupingBy(Workers.Worker::name));
+        Function<String, JobStatus> jobs = JobStatus.byName(view);
+        ProcessEntry.forEach(view, entry -> entry.process().ifPresent(process -> {
+            List<Workers.Worker> workers = unconfirmed.getOrDefault(process.name(), List.of());
+            visitor.accept(of(view, process, entry.placements(), isNodeLive, workers, jobs));
+        }));
+    }
+
+    private static ProcessStatus of(
+            MapView view,
+            Process process,
+            List<Placement> placements,
+            Predicate<Placement> isNodeLive,
+            List<Workers.Worker> unconfirmedWorkers,
+            Function<String, JobStatus> jobs) {
         List<Instance> instances = placements.stream()
-                .map(placement -> new Instance(placement, stateOf(view, process, placement)))
+                .map(placement -> new Instance(placement, stateOf(process, placement, isNodeLive)))
                 .toList();
         Optional<Instance> owner = instances.stream()
                 .filter(instance -> instance.state() != State.ORPHANED)
@@ -90,8 +129,8 @@ public record ProcessStatus(
                 instances,
                 revision,
                 state == State.PENDING ? Requirements.whyPending(view, process) : Optional.empty(),
-                Workers.unconfirmed(view, process.name()),
-                JobStatus.isJob(process) ? Optional.of(JobStatus.of(view, process.name())) : Optional.empty());
+                unconfirmedWorkers,
+                JobStatus.isJob(process) ? Optional.of(jobs.apply(process.name())) : Optional.empty());
     }
 
     /** The consecutive failures of the instance that the cluster has retried most often. */
@@ -127,12 +166,12 @@ public record ProcessStatus(
                         + run.result());
     }
 
-    private static State stateOf(MapView view, Process process, Placement placement) {
+    private static State stateOf(Process process, Placement placement, Predicate<Placement> isNodeLive) {
         return switch (placement.stage()) {
             case FAILED -> State.FAILED;
             case FINISHED -> State.STOPPED;
             case PLACED, RUNNING -> {
-                if (!placement.isNodeLive(view)) {
+                if (!isNodeLive.test(placement)) {
                     yield State.ORPHANED;
                 }
                 if (placement.withdrawn() || !process.run() || !placement.isOf(process)) {

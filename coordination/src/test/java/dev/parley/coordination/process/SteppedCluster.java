@@ -78,14 +78,21 @@ public final class SteppedCluster implements Replica {
         lead(node);
     }
 
-    private void lead(String node) {
+    void lead(String node) {
         submit(new MemberCommand.ClaimLeadership(node, new UUID(3, index)));
         epoch = index;
     }
 
+    /** Applies the commands of one plan of the leader. */
+    void plan() {
+        PlacementPlanner.decide(state(), epoch, Set.of(), Integer.MAX_VALUE)
+                .commands()
+                .forEach(this::submit);
+    }
+
     /** Lets the leader place the only process, while no instance of it is running. */
     public Optional<Assignment> place() {
-        PlacementPlanner.decide(state(), epoch, Set.of(), 10).commands().forEach(this::submit);
+        plan();
         for (String node : NODES) {
             for (ProcessReconciler.Errand errand :
                     ProcessReconciler.decide(state(), node, List.of(), new HashSet<>(), true)) {
@@ -128,7 +135,7 @@ public final class SteppedCluster implements Replica {
         answered.accept(new Result.Decided(answer.outcome(), answer.revision()));
     }
 
-    private void writeFrom(String node) {
+    void writeFrom(String node) {
         apply(new LogEntry.Open(new UUID(5, index), node));
         writer = index;
         batches = 0;

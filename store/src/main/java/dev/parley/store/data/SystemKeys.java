@@ -157,7 +157,7 @@ public final class SystemKeys {
     public static final Bytes PROPOSALS_FROM = Bytes.utf8("proposals-from");
     public static final Bytes PROCESS_COUNT = Bytes.utf8("processes");
     public static final Bytes LAST_NODE = Bytes.utf8("last-node/");
-    private static final Bytes JOBS = Bytes.utf8("job/");
+    public static final Bytes JOBS = Bytes.utf8("job/");
     public static final Bytes JOBS_ACTIVE_SINCE = Bytes.utf8("jobs-active-since");
     public static final Bytes RESTARTS = Bytes.utf8("restarts/");
     public static final Bytes CAUSES = Bytes.utf8("cause/");

@@ -7,7 +7,11 @@ import dev.parley.store.data.MapView;
 import dev.parley.store.data.RecordTail;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.data.Tagged;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /**
  * A summary of a cron job's runs. It has no revision, so a run never makes a conditional change of the process fail.
@@ -42,11 +46,32 @@ public record JobStatus(
     }
 
     public static JobStatus of(MapView view, String name) {
-        JobStatus stored =
-                view.cell(SystemKeys.job(name)).map(JobStatus::decode).orElse(INITIAL);
-        return stored.activeSinceMillis == 0
-                ? stored.withActiveSince(SystemKeys.number(view, SystemKeys.JOBS_ACTIVE_SINCE, 0))
-                : stored;
+        return view.cell(SystemKeys.job(name))
+                .map(JobStatus::decode)
+                .orElse(INITIAL)
+                .orActiveSince(() -> upgradedAt(view));
+    }
+
+    /** Reads the statuses of all jobs in one scan. The result gives the same answers as {@link #of}. */
+    public static Function<String, JobStatus> byName(MapView view) {
+        Map<Bytes, Bytes> cells = new HashMap<>();
+        view.cells(SystemKeys.JOBS, (cell, content) -> {
+            cells.put(cell, content);
+            return true;
+        });
+        long upgradedAt = upgradedAt(view);
+        return name -> Optional.ofNullable(cells.get(SystemKeys.job(name)))
+                .map(JobStatus::decode)
+                .orElse(INITIAL)
+                .orActiveSince(() -> upgradedAt);
+    }
+
+    private static long upgradedAt(MapView view) {
+        return SystemKeys.number(view, SystemKeys.JOBS_ACTIVE_SINCE, 0);
+    }
+
+    private JobStatus orActiveSince(LongSupplier millis) {
+        return activeSinceMillis == 0 ? withActiveSince(millis.getAsLong()) : this;
     }
 
     public JobStatus withRunRequested(boolean requested) {

@@ -4,11 +4,9 @@ import dev.parley.coordination.process.ProcessStatus;
 import dev.parley.coordination.process.ProcessStatus.State;
 import dev.parley.store.data.MapView;
 import dev.parley.store.replica.Replica;
-import dev.parley.store.view.Processes;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,27 +14,37 @@ import org.slf4j.LoggerFactory;
 /** Counts the cluster's processes. No label names a process, because a reader of the metrics may not be allowed to see it. */
 final class ProcessMeters {
     private static final Logger LOG = LoggerFactory.getLogger(ProcessMeters.class);
-    private static final int PAGE_SIZE = 256;
 
-    private record Counts(Map<State, Integer> byState, int unhealthy, int failingJobs) {}
+    /** Not changed once a scrape has published it. */
+    private static final class Counts {
+        final Map<State, Integer> byState = new EnumMap<>(State.class);
+        int unhealthy;
+        int failingJobs;
+
+        void add(ProcessStatus status) {
+            byState.merge(status.state(), 1, Integer::sum);
+            unhealthy += status.instanceWarning().isPresent() ? 1 : 0;
+            failingJobs += status.runWarning().isPresent() ? 1 : 0;
+        }
+    }
 
     private final Replica replica;
     private final FailingJobCounter libraryJobs = new FailingJobCounter();
-    private volatile Counts counts = new Counts(Map.of(), 0, 0);
+    private volatile Counts counts = new Counts();
 
     ProcessMeters(MeterRegistry registry, Replica replica) {
         this.replica = replica;
         for (State state : State.values()) {
-            Gauge.builder("parley.processes", () -> counts.byState().getOrDefault(state, 0))
+            Gauge.builder("parley.processes", () -> counts.byState.getOrDefault(state, 0))
                     .description("Number of the cluster's processes in each state.")
                     .tag("state", state.text())
                     .register(registry);
         }
-        Gauge.builder("parley.processes.unhealthy", () -> counts.unhealthy())
+        Gauge.builder("parley.processes.unhealthy", () -> counts.unhealthy)
                 .description(
                         "Number of processes that have failed, lack a suitable node, or have a replaced worker that may still be running.")
                 .register(registry);
-        Gauge.builder("parley.jobs.failing", () -> counts.failingJobs())
+        Gauge.builder("parley.jobs.failing", () -> counts.failingJobs)
                 .description(
                         "Number of cron jobs and libraries' jobs whose last run failed or was missed, or which are overdue or suspended.")
                 .register(registry);
@@ -55,19 +63,9 @@ final class ProcessMeters {
     }
 
     private Counts count(MapView view) {
-        Map<State, Integer> byState = new EnumMap<>(State.class);
-        int unhealthy = 0;
-        int failingJobs = libraryJobs.count(view);
-        List<Processes.Process> page = Processes.list(view, "", PAGE_SIZE);
-        while (!page.isEmpty()) {
-            for (Processes.Process process : page) {
-                ProcessStatus status = ProcessStatus.of(view, process);
-                byState.merge(status.state(), 1, Integer::sum);
-                unhealthy += status.instanceWarning().isPresent() ? 1 : 0;
-                failingJobs += status.runWarning().isPresent() ? 1 : 0;
-            }
-            page = Processes.list(view, page.getLast().name(), PAGE_SIZE);
-        }
-        return new Counts(byState, unhealthy, failingJobs);
+        var counted = new Counts();
+        counted.failingJobs = libraryJobs.count(view);
+        ProcessStatus.forEach(view, counted::add);
+        return counted;
     }
 }
