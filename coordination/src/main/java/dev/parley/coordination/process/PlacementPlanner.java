@@ -6,17 +6,15 @@ import dev.parley.store.command.PlacementCommand.PlaceInstance;
 import dev.parley.store.command.PlacementCommand.WithdrawInstance;
 import dev.parley.store.command.ProcessSpecification;
 import dev.parley.store.data.MapView;
-import dev.parley.store.data.SystemKeys;
+import dev.parley.store.storage.StateView;
+import dev.parley.store.view.JobStatus;
 import dev.parley.store.view.LiveMembers;
 import dev.parley.store.view.LiveMembers.LiveMember;
-import dev.parley.store.view.Processes;
 import dev.parley.store.view.Processes.Placement;
 import dev.parley.store.view.Processes.Process;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,9 +31,8 @@ public final class PlacementPlanner {
     /** Instances that are on the move at a time; the others go on where they are. */
     static final int MOVES_MAX = 16;
 
-    private static final long SCAN_INTERVAL_MILLIS_MAX = 250;
-
     private final long epoch;
+    private final int commandsMax;
     private final Map<String, LiveMember> there = new HashMap<>();
     private final Set<String> draining;
     private final boolean abilitiesAnnounced;
@@ -43,12 +40,14 @@ public final class PlacementPlanner {
     private final Map<List<String>, HashRing> rings = new HashMap<>();
     private final List<PlacementCommand> commands = new ArrayList<>();
     private final List<RetrySchedule.Candidate> candidates = new ArrayList<>();
+    private final Set<String> unsettled = new HashSet<>();
     private int moving;
     private int lost;
     private boolean deferred;
 
-    private PlacementPlanner(long epoch, MapView view, Set<String> draining) {
+    private PlacementPlanner(long epoch, MapView view, Set<String> draining, int commandsMax) {
         this.epoch = epoch;
+        this.commandsMax = commandsMax;
         this.draining = draining;
         this.abilitiesAnnounced = Requirements.areAnnounced(view);
         LiveMembers.all(view).forEach(liveMember -> there.put(liveMember.node(), liveMember));
@@ -64,22 +63,21 @@ public final class PlacementPlanner {
     record Plan(
             List<PlacementCommand> commands, int moves, boolean complete, List<RetrySchedule.Candidate> candidates) {}
 
-    /** @param draining nodes that are to get nothing new and lose what they have */
-    static Plan decide(MapView view, long epoch, Set<String> draining, int commandsMax) {
-        var placing = new PlacementPlanner(epoch, view, draining);
-        Map<String, List<Placement>> placed = Processes.placements(view).stream()
-                .collect(Collectors.groupingBy(Placement::name, LinkedHashMap::new, Collectors.toList()));
-        List<Process> processes = Processes.list(view, "", Integer.MAX_VALUE);
-        Set<String> wanted = processes.stream().map(Process::name).collect(Collectors.toCollection(HashSet::new));
-        placed.values().forEach(each -> each.forEach(placement -> placing.count(view, placement)));
-        placed.forEach((name, each) -> each.stream()
-                .filter(placement -> placing.isLost(placement) || isLeftOver(placement, wanted))
-                .forEach(placing::forget));
-        for (Process process : processes) {
-            if (process.run()) {
-                placing.place(process, placed.getOrDefault(process.name(), List.of()));
-            }
+    /** Everything besides its own entry that decides whether a process needs a command. */
+    private record PlanPremises(Map<String, LiveMember> members, Set<String> draining, boolean abilitiesAnnounced) {}
+
+    /**
+     * @param worklist carries the unsettled processes from one plan to the next
+     * @param draining nodes that are to get nothing new and lose what they have
+     */
+    static Plan decide(StateView view, ProcessWorklist worklist, long epoch, Set<String> draining, int commandsMax) {
+        var placing = new PlacementPlanner(epoch, view, draining, commandsMax);
+        worklist.update(view, new PlanPremises(placing.there, Set.copyOf(draining), placing.abilitiesAnnounced));
+        worklist.entries().forEach(placing::countAndForget);
+        for (ProcessEntry entry : worklist.entries()) {
+            entry.process().filter(Process::run).ifPresent(process -> placing.place(process, entry.placements()));
         }
+        worklist.retain(placing.unsettled);
         boolean complete = !placing.deferred && placing.commands.size() < commandsMax;
         List<PlacementCommand> commands = placing.commands;
         return new Plan(
@@ -89,19 +87,25 @@ public final class PlacementPlanner {
                 List.copyOf(placing.candidates));
     }
 
-    private void count(MapView view, Placement placement) {
-        if (isLost(placement)) {
-            lost++;
-        } else if (placement.withdrawn() && !placement.stage().isOver() && !isCron(view, placement)) {
-            moving++;
+    private void countAndForget(ProcessEntry entry) {
+        for (Placement placement : entry.placements()) {
+            if (isLost(placement)) {
+                lost++;
+                forget(placement);
+            } else if (placement.stage().isOver()) {
+                if (entry.process().isEmpty()) {
+                    forget(placement);
+                }
+            } else if (placement.withdrawn() && !isCron(entry)) {
+                moving++;
+                unsettled.add(entry.name());
+            }
         }
     }
 
     /** A cron job may take hours to finish its run before it moves, and must not hold up other moves meanwhile. */
-    private static boolean isCron(MapView view, Placement placement) {
-        return Processes.find(view, placement.name())
-                .filter(process -> process.specification().kind().equals(Kinds.CRON))
-                .isPresent();
+    private static boolean isCron(ProcessEntry entry) {
+        return entry.process().filter(JobStatus::isJob).isPresent();
     }
 
     private boolean isThere(Placement placement) {
@@ -113,11 +117,8 @@ public final class PlacementPlanner {
         return !placement.stage().isOver() && !isThere(placement);
     }
 
-    private static boolean isLeftOver(Placement placement, Set<String> wanted) {
-        return placement.stage().isOver() && !wanted.contains(placement.name());
-    }
-
     private void forget(Placement placement) {
+        unsettled.add(placement.name());
         commands.add(new ForgetInstance(epoch, placement.name(), placement.node(), placement.token()));
     }
 
@@ -125,6 +126,11 @@ public final class PlacementPlanner {
 
     private void place(Process process, List<Placement> placed) {
         List<Placement> held = placed.stream().filter(each -> !isLost(each)).toList();
+        if (held.isEmpty() && commands.size() >= commandsMax) {
+            // The plan is full. After a node has died, this shortcut applies to thousands of processes in each plan.
+            unsettled.add(process.name());
+            return;
+        }
         HashRing ring = ringFor(process.specification());
         if (ring.nodes().isEmpty()) {
             return; // nobody may have it: what runs on a draining node runs on until it stops
@@ -135,6 +141,7 @@ public final class PlacementPlanner {
             if (placement.isOf(process) && isToMove(placement, homes, wanted)) {
                 withdraw(placement);
             } else if (placement.isOf(process) && placement.failures() > 0) {
+                unsettled.add(process.name());
                 candidates.add(new RetrySchedule.Candidate(placement, nextStep(process, placement, held, ring)));
             }
         }
@@ -145,6 +152,7 @@ public final class PlacementPlanner {
             String node = wanted.get(i);
             if (!taken.contains(node)) {
                 String home = process.specification().isSingleton() ? homes.getFirst() : node;
+                unsettled.add(process.name());
                 commands.add(placeOn(process, node, home));
                 free--;
             }
@@ -233,25 +241,12 @@ public final class PlacementPlanner {
     }
 
     private void withdraw(Placement placement) {
+        unsettled.add(placement.name());
         if (moving >= MOVES_MAX) {
             deferred = true;
             return;
         }
         moving++;
         commands.add(new WithdrawInstance(epoch, placement.name(), placement.node(), placement.token()));
-    }
-
-    /** Whether a node still has something that it could give away. */
-    public static Optional<Placement> heldBy(MapView view, String node) {
-        return Processes.placements(view).stream()
-                .filter(placement -> placement.node().equals(node))
-                .filter(placement -> placement.isActive(view))
-                .findFirst();
-    }
-
-    /** How long to leave between two scans of all processes, so that frequent changes cannot keep a processor busy. */
-    static Duration scanInterval(MapView view) {
-        long processes = SystemKeys.number(view, SystemKeys.PROCESS_COUNT, 0);
-        return Duration.ofMillis(Math.min(processes / 4, SCAN_INTERVAL_MILLIS_MAX));
     }
 }

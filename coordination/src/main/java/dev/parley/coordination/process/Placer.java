@@ -43,11 +43,13 @@ public final class Placer implements AutoCloseable {
     private static final Duration NAP = Duration.ofMillis(10);
     private static final Duration ASKED_WITHIN = Duration.ofSeconds(5);
     private static final int COMMANDS_MAX = 128;
+    private static final long REST_MILLIS_MAX = 250;
 
     private final Replica replica;
     private final Function<List<LiveMember>, Set<String>> draining;
     private final LongSupplier nanos;
     private final RetrySchedule retries = new RetrySchedule();
+    private final ProcessWorklist worklist = new ProcessWorklist();
     private final Thread thread = Thread.ofPlatform().daemon().name("placer").unstarted(this::run);
     private final AtomicInteger underWay = new AtomicInteger();
     private final AtomicBoolean missed = new AtomicBoolean();
@@ -55,7 +57,7 @@ public final class Placer implements AutoCloseable {
     private CompletableFuture<Replica.Change> change = CompletableFuture.completedFuture(new Replica.Change(true, 0));
     private List<LiveMember> members = List.of();
     private long membersIndex = -1;
-    private long nextScanNanos;
+    private long nextPlanNanos;
     private boolean redistributing;
     private volatile boolean closed;
 
@@ -68,7 +70,7 @@ public final class Placer implements AutoCloseable {
      */
     public Placer(Replica replica, Function<List<LiveMember>, Set<String>> draining, LongSupplier nanos) {
         this.nanos = nanos;
-        this.nextScanNanos = nanos.getAsLong();
+        this.nextPlanNanos = nanos.getAsLong();
         this.replica = replica;
         this.draining = draining;
     }
@@ -95,6 +97,7 @@ public final class Placer implements AutoCloseable {
         if (newest.isEmpty()) {
             looked = Optional.empty();
             redistributing = false;
+            worklist.clear();
             LockSupport.parkNanos(this, LOOK_EVERY.toNanos());
             return;
         }
@@ -103,7 +106,7 @@ public final class Placer implements AutoCloseable {
         }
         awaitChange();
         // Changes that arrive close together share one plan.
-        LockSupport.parkNanos(this, Math.max(NAP.toNanos(), nextScanNanos - nanos.getAsLong()));
+        LockSupport.parkNanos(this, Math.max(NAP.toNanos(), nextPlanNanos - nanos.getAsLong()));
     }
 
     private void awaitChange() {
@@ -137,12 +140,13 @@ public final class Placer implements AutoCloseable {
         if (looked.equals(Optional.of(now)) && !missed.getAndSet(false) && !retries.isRoundDue(nanos.getAsLong())) {
             return;
         }
-        PlacementPlanner.Plan plan = PlacementPlanner.decide(view, epoch, drained, COMMANDS_MAX);
+        PlacementPlanner.Plan plan = PlacementPlanner.decide(view, worklist, epoch, drained, COMMANDS_MAX);
         List<PlacementCommand> commands = new ArrayList<>(plan.commands());
         commands.addAll(retries.due(plan.candidates(), nanos.getAsLong()));
         if (plan.commands().isEmpty() && plan.moves() == 0) {
-            nextScanNanos =
-                    nanos.getAsLong() + PlacementPlanner.scanInterval(view).toNanos();
+            // Every plan includes all failing processes, so a crowd of them could otherwise keep a processor busy.
+            long restMillis = Math.min(plan.candidates().size() / 4, REST_MILLIS_MAX);
+            nextPlanNanos = nanos.getAsLong() + TimeUnit.MILLISECONDS.toNanos(restMillis);
         }
         // It has ended when nothing moves and everything has its place again.
         boolean moves = plan.moves() > 0 || redistributing && !plan.commands().isEmpty();

@@ -64,11 +64,10 @@ public final class ProcessAgent implements AutoCloseable, ProcessHost.Listener {
     private final Set<Held> over = ConcurrentHashMap.newKeySet();
     private final Set<Held> stopping = ConcurrentHashMap.newKeySet();
     // Of the first thread alone.
+    private final ProcessReconciler reconciler;
     private long askedNanos;
     private long seen;
     private boolean due = true;
-    private Duration scanInterval = Duration.ZERO;
-    private Optional<SettledScan> settled = Optional.empty();
 
     private volatile Optional<ProcessHost> host = Optional.empty();
     private volatile boolean taking = true;
@@ -87,6 +86,7 @@ public final class ProcessAgent implements AutoCloseable, ProcessHost.Listener {
         this.nanos = nanos;
         this.halt = halt;
         this.announcer = new AbilityAnnouncer(node, replica);
+        this.reconciler = new ProcessReconciler(node);
         this.lifeline = new SessionWatchdog(() -> session.get().toNanos(), nanos.getAsLong());
     }
 
@@ -193,8 +193,7 @@ public final class ProcessAgent implements AutoCloseable, ProcessHost.Listener {
         long start = nanos.getAsLong();
         Duration slice = Duration.ofNanos(Math.min(nanosMax, LOOK_EVERY.toNanos()));
         due |= replica.awaitChange(Keyspace.PROCESS, KeyRange.ALL, seen, slice);
-        long pause = Math.max(NAP.toNanos(), shuttingDown ? 0 : Math.min(nanosMax, scanInterval.toNanos()));
-        long left = pause - (nanos.getAsLong() - start);
+        long left = NAP.toNanos() - (nanos.getAsLong() - start);
         if (left > 0) {
             LockSupport.parkNanos(this, left); // what comes together is looked at together
         }
@@ -210,8 +209,7 @@ public final class ProcessAgent implements AutoCloseable, ProcessHost.Listener {
             return false;
         }
         try (StateView view = newest.get()) {
-            scanInterval = PlacementPlanner.scanInterval(view);
-            if (PlacementPlanner.heldBy(view, node).isPresent()) {
+            if (!reconciler.decide(view, List.of(), over, taking).isEmpty()) {
                 return true; // what brought it here is seen only when it is attended to
             }
             seen = Math.max(seen, view.position().revision());
@@ -220,19 +218,14 @@ public final class ProcessAgent implements AutoCloseable, ProcessHost.Listener {
     }
 
     private void attend(ProcessHost runs, StateView view) {
-        List<Held> instances = runs.held();
-        if (taking && settled.filter(scan -> scan.isValid(view, instances)).isPresent()) {
-            return;
-        }
         boolean mayStart = !shuttingDown && lifeline.mayStart(nanos.getAsLong());
-        List<Errand> errands = ProcessReconciler.decide(view, node, instances, over, taking);
-        scanInterval = errands.isEmpty() ? PlacementPlanner.scanInterval(view) : Duration.ZERO;
-        settled = scanInterval.isZero() ? Optional.empty() : Optional.of(SettledScan.of(replica, view, instances));
-        for (Errand errand : errands) {
+        int starts = 0;
+        for (Errand errand : reconciler.decide(view, runs.held(), over, taking)) {
             switch (errand) {
                 case ProcessReconciler.Start start -> {
                     if (mayStart) {
                         launch(runs, start);
+                        starts++;
                     }
                 }
                 case ProcessReconciler.Stop stop -> stop(runs, stop);
@@ -247,6 +240,7 @@ public final class ProcessAgent implements AutoCloseable, ProcessHost.Listener {
                 }
             }
         }
+        due |= starts == ProcessReconciler.STARTS_MAX;
     }
 
     private void launch(ProcessHost runs, ProcessReconciler.Start start) {

@@ -29,7 +29,7 @@ final class RetrySchedule {
     private static final Duration ROUND_EVERY = Duration.ofSeconds(1);
     private static final long DELAY_SECONDS_MAX = 30;
 
-    /** Each round makes all nodes scan all placements, so this many rounds are merged when a crowd of processes keeps failing. */
+    /** Each round makes the leader plan for all failing processes, so this many rounds are merged when a crowd of them keeps failing. */
     static final int MERGED_ROUNDS = 4;
 
     /** An instance that has failed recently, and the command that retries it or, if it is running, confirms its recovery. */

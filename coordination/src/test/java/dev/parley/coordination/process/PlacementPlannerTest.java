@@ -47,6 +47,7 @@ final class PlacementPlannerTest {
     private static final int ALL = 10_000;
 
     private final SingleNode node = SingleNode.start();
+    private final ProcessWorklist worklist = new ProcessWorklist();
     private long epoch;
 
     @BeforeEach
@@ -112,7 +113,7 @@ final class PlacementPlannerTest {
     }
 
     private List<PlacementCommand> plan(String... draining) {
-        return look(view -> PlacementPlanner.decide(view, epoch, Set.of(draining), ALL))
+        return look(view -> PlacementPlanner.decide(view, worklist, epoch, Set.of(draining), ALL))
                 .commands();
     }
 
@@ -188,7 +189,7 @@ final class PlacementPlannerTest {
         assertTrue(lost > 0, "nothing was on n2");
         assertEquals(
                 lost,
-                (long) look(view -> PlacementPlanner.decide(view, epoch, Set.of(), ALL))
+                (long) look(view -> PlacementPlanner.decide(view, worklist, epoch, Set.of(), ALL))
                         .moves(),
                 "they are redistributed");
         assertEquals(
@@ -380,7 +381,7 @@ final class PlacementPlannerTest {
                 .forEach(each ->
                         submit(new ReportInstance(each.name(), "n1", each.token(), new Report.Failed(0, "why"))));
         enter(2);
-        look(view -> PlacementPlanner.decide(view, epoch, Set.of(), ALL))
+        look(view -> PlacementPlanner.decide(view, worklist, epoch, Set.of(), ALL))
                 .candidates()
                 .forEach(candidate -> submit(candidate.command().orElseThrow()));
 

@@ -1,7 +1,6 @@
 package dev.parley.coordination.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -27,7 +26,6 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.replica.SingleNode;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.Access;
-import dev.parley.store.view.LiveMembers;
 import dev.parley.store.view.Processes;
 import java.time.Duration;
 import java.util.List;
@@ -210,21 +208,6 @@ final class ProcessAgentTest {
 
         await(() -> host.tokens.get("p") != token);
         assertEquals(2, host.earlierRestarts.size());
-    }
-
-    @Test
-    void aSettledScanEndsWithAChangeOfTheInstancesOrTheMembers() {
-        List<ProcessHost.Held> held = List.of(new ProcessHost.Held("p", 1));
-        SettledScan scan;
-        try (StateView view = node.replica().view().orElseThrow()) {
-            scan = new SettledScan(LiveMembers.all(view), held, new CompletableFuture<>());
-            assertTrue(scan.isValid(view, held));
-            assertFalse(scan.isValid(view, List.of()));
-        }
-        submit(new LivenessCommand.Enter("n1", new UUID(2, 2), "1", List.of(), 1, LivenessCommand.Origin.NONE));
-        try (StateView view = node.replica().view().orElseThrow()) {
-            assertFalse(scan.isValid(view, held));
-        }
     }
 
     @Test

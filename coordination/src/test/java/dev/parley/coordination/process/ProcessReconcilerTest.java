@@ -37,6 +37,7 @@ final class ProcessReconcilerTest {
 
     private final SingleNode node = SingleNode.start();
     private final Set<Held> over = new HashSet<>();
+    private final ProcessReconciler reconciler = new ProcessReconciler("n1");
     private long epoch;
 
     @BeforeEach
@@ -102,7 +103,7 @@ final class ProcessReconcilerTest {
 
     private List<Errand> errands(List<Held> held, boolean taking) {
         try (StateView view = view()) {
-            return ProcessReconciler.decide(view, "n1", held, over, taking);
+            return reconciler.decide(view, held, over, taking);
         }
     }
 

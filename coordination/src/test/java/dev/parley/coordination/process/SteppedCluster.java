@@ -85,7 +85,7 @@ public final class SteppedCluster implements Replica {
 
     /** Applies the commands of one plan of the leader. */
     void plan() {
-        PlacementPlanner.decide(state(), epoch, Set.of(), Integer.MAX_VALUE)
+        PlacementPlanner.decide(store.view(), new ProcessWorklist(), epoch, Set.of(), Integer.MAX_VALUE)
                 .commands()
                 .forEach(this::submit);
     }
@@ -95,7 +95,7 @@ public final class SteppedCluster implements Replica {
         plan();
         for (String node : NODES) {
             for (ProcessReconciler.Errand errand :
-                    ProcessReconciler.decide(state(), node, List.of(), new HashSet<>(), true)) {
+                    new ProcessReconciler(node).decide(store.view(), List.of(), new HashSet<>(), true)) {
                 writeFrom(node);
                 if (errand instanceof ProcessReconciler.Start start) {
                     return Optional.of(start.assignment());
@@ -111,10 +111,11 @@ public final class SteppedCluster implements Replica {
 
     public Order orderFor(Assignment instance) {
         var held = new ProcessHost.Held(instance.name(), instance.token());
-        return ProcessReconciler.decide(state(), instance.node(), List.of(held), new HashSet<>(), true).stream()
-                .map(errand -> errand instanceof ProcessReconciler.Move ? Order.FINISH_RUN : Order.STOP)
-                .findFirst()
-                .orElse(Order.CONTINUE);
+        return new ProcessReconciler(instance.node())
+                .decide(store.view(), List.of(held), new HashSet<>(), true).stream()
+                        .map(errand -> errand instanceof ProcessReconciler.Move ? Order.FINISH_RUN : Order.STOP)
+                        .findFirst()
+                        .orElse(Order.CONTINUE);
     }
 
     public Effects effectsOf(Assignment instance) {

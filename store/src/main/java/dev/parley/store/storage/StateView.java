@@ -26,6 +26,11 @@ public interface StateView extends MapView, AutoCloseable {
         return configUnchangedSince();
     }
 
+    /** As {@link #configUnchangedSince}, for the processes and their placements. */
+    default long processesUnchangedSince() {
+        return position().revision();
+    }
+
     @Override
     void close();
 }

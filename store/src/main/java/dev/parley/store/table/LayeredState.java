@@ -33,6 +33,7 @@ final class LayeredState implements StateMap, ReadThrough {
             UUID store,
             Position position,
             UnchangedConfig config,
+            long processesUnchangedSince,
             Layers layers,
             Layer active,
             EmptyRanges empty,
@@ -53,6 +54,7 @@ final class LayeredState implements StateMap, ReadThrough {
 
     private boolean hasUnpublishedConfig;
     private boolean hasUnpublishedStableConfig;
+    private boolean hasUnpublishedProcesses;
 
     /**
      * @param store id of the table directory
@@ -72,6 +74,7 @@ final class LayeredState implements StateMap, ReadThrough {
                 store,
                 position,
                 new UnchangedConfig(position.revision(), position.revision()),
+                position.revision(),
                 layers,
                 layers.active().snapshot(),
                 new EmptyRanges(position.revision()),
@@ -99,6 +102,7 @@ final class LayeredState implements StateMap, ReadThrough {
         byte[] encoded = writing().put(keyspace, key, version);
         hasUnpublishedConfig |= keyspace == Keyspace.CONFIG || keyspace == Keyspace.CONFIG_TRAIL;
         hasUnpublishedStableConfig |= keyspace == Keyspace.CONFIG;
+        hasUnpublishedProcesses |= keyspace == Keyspace.PROCESS;
         published.counts().written(encoded, version);
         if (version instanceof Version.Live) {
             published.empty().written(encoded);
@@ -144,10 +148,13 @@ final class LayeredState implements StateMap, ReadThrough {
         }
         hasUnpublishedStableConfig = false;
         hasUnpublishedConfig = false;
+        long processes = hasUnpublishedProcesses ? position.revision() : published.processesUnchangedSince();
+        hasUnpublishedProcesses = false;
         published = new Published(
                 published.store(),
                 position,
                 config,
+                processes,
                 layers,
                 layers.active().snapshot(),
                 published.empty(),
@@ -177,6 +184,7 @@ final class LayeredState implements StateMap, ReadThrough {
                         shown.store(),
                         shown.position(),
                         shown.config(),
+                        shown.processesUnchangedSince(),
                         shown.layers(),
                         shown.active(),
                         shown.empty(),
@@ -201,6 +209,7 @@ final class LayeredState implements StateMap, ReadThrough {
                 published.store(),
                 published.position(),
                 published.config(),
+                published.processesUnchangedSince(),
                 layers,
                 active,
                 published.empty(),

@@ -24,6 +24,7 @@ final class TableView implements StateView {
     private final UUID store;
     private final Position position;
     private final LayeredState.UnchangedConfig config;
+    private final long processesUnchangedSince;
     private final Layers layers;
     private final LayeredMap map;
     private final SpanCounts counts;
@@ -44,6 +45,7 @@ final class TableView implements StateView {
             UUID store,
             Position position,
             LayeredState.UnchangedConfig config,
+            long processesUnchangedSince,
             Layers layers,
             Layer active,
             EmptyRanges empty,
@@ -53,6 +55,7 @@ final class TableView implements StateView {
         this.store = store;
         this.position = position;
         this.config = config;
+        this.processesUnchangedSince = processesUnchangedSince;
         this.layers = layers;
         this.counts = counts;
         this.changes = changes;
@@ -78,6 +81,11 @@ final class TableView implements StateView {
     @Override
     public long stableConfigUnchangedSince() {
         return config.stable();
+    }
+
+    @Override
+    public long processesUnchangedSince() {
+        return processesUnchangedSince;
     }
 
     private <T> T read(Function<LayeredMap, T> reading) {

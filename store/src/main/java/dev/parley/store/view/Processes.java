@@ -323,6 +323,13 @@ public final class Processes {
         return Key.of("p/" + name + "/" + node);
     }
 
+    /** The name of the process that a key of {@link Keyspace#PROCESS} belongs to. */
+    public static String nameOf(Key key) {
+        String text = key.toString();
+        int slash = text.indexOf('/', 2);
+        return text.substring(2, slash < 0 ? text.length() : slash);
+    }
+
     public static Key recordKey(String name, Key id) {
         return new Key(new BinaryWriter(name.length() + 1 + id.bytes().size())
                 .raw(Bytes.utf8(name + "/").unsafeArray())

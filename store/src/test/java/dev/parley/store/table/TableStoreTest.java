@@ -58,6 +58,24 @@ final class TableStoreTest {
     }
 
     @Test
+    void aViewKnowsSinceWhenTheProcessesAreUnchanged() {
+        try (TableStore store = open(EAGER)) {
+            put(store, 1, "before", Bytes.utf8("x"));
+            store.map().put(Keyspace.PROCESS, Key.of("s/a"), new Version.Tombstone(2));
+            store.publish(new Position(new LogIndex(2), 0, 2));
+            put(store, 3, "after", Bytes.utf8("x"));
+            flush(store);
+            try (StateView view = store.view()) {
+                assertEquals(2, view.processesUnchangedSince());
+            }
+        }
+        try (TableStore reopened = open(EAGER);
+                StateView view = reopened.view()) {
+            assertEquals(3, view.processesUnchangedSince());
+        }
+    }
+
+    @Test
     void onlyTheConfigurationAndItsRolloutsOutdateCachesOfTheConfiguration() {
         long entry = 0;
         try (TableStore store = open(EAGER)) {
