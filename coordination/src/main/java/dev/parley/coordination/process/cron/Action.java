@@ -17,6 +17,9 @@ interface Action {
         return false;
     }
 
+    /** Interrupts the current run and any later one. An action that runs on its caller's thread has nothing to do here. */
+    default void interrupt() {}
+
     /** How it ended. */
     sealed interface Result {
         record Done(String said) implements Result {}

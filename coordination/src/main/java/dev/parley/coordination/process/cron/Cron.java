@@ -103,6 +103,7 @@ public final class Cron implements ProcessFactory {
                         .orElseThrow(() ->
                                 new IllegalArgumentException(settings.faults().toString())),
                 settings.action()
+                        .map(PlatformThreadAction::new)
                         .orElseThrow(() ->
                                 new IllegalArgumentException(settings.faults().toString())),
                 shared);

@@ -5,7 +5,7 @@ import dev.parley.coordination.process.JobLog;
 import dev.parley.coordination.process.cron.TickPlan.Step;
 import dev.parley.coordination.process.cron.TickRecords.Recorded;
 import dev.parley.coordination.process.cron.TickRecords.Written;
-import dev.parley.coordination.process.kind.PeriodicWork;
+import dev.parley.coordination.process.kind.MostlyIdleWork;
 import dev.parley.coordination.process.kind.ProcessFactory.Instance;
 import dev.parley.store.replica.ChangeWait;
 import dev.parley.store.view.JobStatus;
@@ -24,7 +24,7 @@ import java.util.function.Supplier;
  * <p>The runner's position in the schedule only caches what the log has settled. Each record also counts the missed ticks since the record
  * before it, so a crash at any point neither loses a tick nor counts one twice.
  */
-final class JobRunner implements PeriodicWork {
+final class JobRunner implements MostlyIdleWork {
     private static final Duration RETRY_PAUSE = Duration.ofMillis(250);
 
     /** A job that is slower than its schedule misses ticks between all its runs, and must not flood the hooks. */
@@ -33,6 +33,9 @@ final class JobRunner implements PeriodicWork {
     private static final long POLL_MILLIS_MIN = 250;
     private static final long POLL_MILLIS_MAX = 2_000;
     private static final long POLL_MILLIS_PER_JOB = 5;
+
+    /** Jobs poll in groups, because requests would queue behind thousands of virtual threads that wake up together. */
+    private static final int POLL_GROUPS = 16;
 
     /** What the runners of a node have in common. @param idle counts those that wait for their next tick */
     record Shared(JobLog jobs, LongSupplier epochMillis, Supplier<UUID> ids, AtomicInteger idle) {}
@@ -71,6 +74,11 @@ final class JobRunner implements PeriodicWork {
     @Override
     public boolean forwardsStop() {
         return action.forwardsStop();
+    }
+
+    @Override
+    public void interruptRuns() {
+        action.interrupt();
     }
 
     @Override
@@ -124,11 +132,13 @@ final class JobRunner implements PeriodicWork {
 
     /** Polls for a requested run and for a jump of the clock. The more jobs wait, the less often each one polls. */
     private void idleUntil(Instant due) {
+        long offset =
+                Math.floorMod(instance.assignment().name().hashCode(), POLL_GROUPS) * POLL_MILLIS_MAX / POLL_GROUPS;
         shared.idle().incrementAndGet();
         try {
             for (Instant now = now(); now.isBefore(due) && !TickPlan.isAhead(position, now); now = now()) {
                 long poll = Math.clamp(shared.idle().get() * POLL_MILLIS_PER_JOB, POLL_MILLIS_MIN, POLL_MILLIS_MAX);
-                long untilPoll = ChangeWait.untilMultiple(now.toEpochMilli(), poll);
+                long untilPoll = ChangeWait.untilMultiple(now.toEpochMilli() + offset, poll);
                 long left = Duration.between(now, due).toMillis();
                 if (instance.pause(Duration.ofMillis(Math.min(untilPoll, left))) || status().runRequested()) {
                     return;

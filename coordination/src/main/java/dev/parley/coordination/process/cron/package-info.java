@@ -5,6 +5,9 @@
  * {@code JobHandler} records its end, the job's
  * status and any event in one step. {@code ProcessStatus} derives the warning that the API, the metrics, {@code doctor}
  * and the console show.
+ *
+ * <p><b>An idle job</b> holds no platform thread. {@code JobRunner} waits and writes its records on a virtual thread, and
+ * {@code PlatformThreadAction} starts a platform thread for each run.
  */
 @NullMarked
 package dev.parley.coordination.process.cron;

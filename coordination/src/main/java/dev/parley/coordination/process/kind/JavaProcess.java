@@ -16,9 +16,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * An instance on a thread of its own. A platform thread: work that never waits would keep a virtual one's carrier from
- * everybody else. A stop first says so, after half of its time interrupts; force is the interrupt alone, and what does not
- * heed it runs on.
+ * An instance on a thread of its own. Only {@link MostlyIdleWork} gets a virtual thread, because work that never waits would keep the
+ * carrier from everybody else. A stop first asks the work to end, and interrupts it after half of the timeout. A kill is only the
+ * interrupt, so work that ignores it keeps running.
  */
 final class JavaProcess implements RunningProcess, ProcessFactory.Instance {
     private static final int TRACE_LINES_MAX = 40;
@@ -33,6 +33,7 @@ final class JavaProcess implements RunningProcess, ProcessFactory.Instance {
 
     private volatile BooleanSupplier quiesce = () -> true;
     private volatile boolean forwardsStop;
+    private volatile Runnable interruptRuns = () -> {};
 
     JavaProcess(Assignment assignment, Effects effects, LogSink output) {
         this.assignment = assignment;
@@ -45,10 +46,12 @@ final class JavaProcess implements RunningProcess, ProcessFactory.Instance {
             quiesce = periodic::quiesce;
             forwardsStop = periodic.forwardsStop();
         }
-        thread.complete(Thread.ofPlatform()
-                .daemon()
-                .name("process-" + assignment.name() + "-work")
-                .start(() -> run(work)));
+        Thread.Builder builder = Thread.ofPlatform().daemon();
+        if (work instanceof MostlyIdleWork idle) {
+            interruptRuns = idle::interruptRuns;
+            builder = Thread.ofVirtual();
+        }
+        thread.complete(builder.name("process-" + assignment.name() + "-work").start(() -> run(work)));
     }
 
     private void run(ProcessFactory.Work work) {
@@ -129,7 +132,7 @@ final class JavaProcess implements RunningProcess, ProcessFactory.Instance {
         stopping.countDown();
         Duration gently = forwardsStop ? within : within.dividedBy(2);
         if (!endsWithin(gently)) {
-            thread.join().interrupt();
+            interrupt();
             if (!endsWithin(within.minus(gently))) {
                 return Optional.empty();
             }
@@ -159,6 +162,11 @@ final class JavaProcess implements RunningProcess, ProcessFactory.Instance {
     @Override
     public void kill() {
         stopping.countDown();
+        interrupt();
+    }
+
+    private void interrupt() {
+        interruptRuns.run();
         thread.join().interrupt();
     }
 }

@@ -186,6 +186,33 @@ class CronTest {
     }
 
     @Test
+    void aJobHoldsAPlatformThreadOnlyDuringARunAndAKillEndsIt() {
+        recordNoon();
+        holding = true;
+        String arguments = "{\"schedule\":\"* * * * * *\",\"url\":\"" + service.url() + "\",\"timeout_ms\":3600000}";
+        RunningProcess process = kind.start(
+                TestProcesses.assignment("counted", "cron", arguments, 7, RestartPolicy.PERMANENT),
+                effects,
+                (stream, line) -> said.add(line));
+        started.add(process);
+        assertEquals(List.of(), platformThreadsOf("counted"));
+
+        now.set(NOON.plusMillis(1_100).toEpochMilli());
+        await().atMost(LONG).until(() -> service.told().size() == 1);
+        assertEquals(List.of("process-counted-run"), platformThreadsOf("counted"));
+
+        process.kill();
+        await().atMost(LONG).until(() -> platformThreadsOf("counted").isEmpty());
+    }
+
+    private static List<String> platformThreadsOf(String job) {
+        return Thread.getAllStackTraces().keySet().stream()
+                .map(Thread::getName)
+                .filter(name -> name.startsWith("process-" + job + "-"))
+                .toList();
+    }
+
+    @Test
     void anAnswerThatIsLostDoesNotRunATickTwice() {
         recordNoon();
         effects.loseAnswers(true);
