@@ -1,6 +1,7 @@
 package dev.parley.store.data;
 
 import java.util.Optional;
+import java.util.function.LongPredicate;
 
 /** Reads the multi-version map. A read at a revision sees every version at or below it and nothing above. */
 public interface MapView {
@@ -36,6 +37,16 @@ public interface MapView {
      */
     default long unchangedUpTo(Keyspace keyspace, KeyRange range, long since) {
         return since;
+    }
+
+    /**
+     * Visits the revision of every stored version in the range that is newer than {@code since}, in no order, and reads no value. The visitor
+     * also gets the other versions that the search has to pass, which may be older, or newer than this view.
+     *
+     * @return false if the visitor has stopped the search, or if this view cannot search
+     */
+    default boolean visitRevisions(Keyspace keyspace, KeyRange range, long since, LongPredicate visitor) {
+        return false;
     }
 
     /** A system cell: no history, newest content only. */

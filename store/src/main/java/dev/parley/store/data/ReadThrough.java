@@ -1,6 +1,7 @@
 package dev.parley.store.data;
 
 import java.util.Optional;
+import java.util.function.LongPredicate;
 
 /** A view that answers from another one. */
 public interface ReadThrough extends MapView {
@@ -30,6 +31,11 @@ public interface ReadThrough extends MapView {
     @Override
     default long unchangedUpTo(Keyspace keyspace, KeyRange range, long since) {
         return source().unchangedUpTo(keyspace, range, since);
+    }
+
+    @Override
+    default boolean visitRevisions(Keyspace keyspace, KeyRange range, long since, LongPredicate visitor) {
+        return source().visitRevisions(keyspace, range, since, visitor);
     }
 
     @Override

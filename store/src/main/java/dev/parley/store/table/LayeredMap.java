@@ -97,13 +97,10 @@ final class LayeredMap implements MapView {
         }
     }
 
-    /**
-     * Visits the revision of every version in the range that is newer than {@code since}, in no order, until the visitor returns false.
-     * The visitor also gets the other versions that the search has to pass, including those above this map's revision.
-     */
-    void visitRevisions(Keyspace keyspace, KeyRange range, long since, LongPredicate visitor) {
+    @Override
+    public boolean visitRevisions(Keyspace keyspace, KeyRange range, long since, LongPredicate visitor) {
         if (range.isEmpty()) {
-            return;
+            return true;
         }
         byte[] from = EncodedKeys.versionBound(keyspace, range.start());
         byte[] to = end(keyspace, range);
@@ -114,10 +111,11 @@ final class LayeredMap implements MapView {
             for (Iterator<VersionEntry> versions = layer.versions(from, to, false); versions.hasNext(); ) {
                 Turns.step(0);
                 if (!visitor.test(EncodedKeys.revisionOf(versions.next().key()))) {
-                    return;
+                    return false;
                 }
             }
         }
+        return true;
     }
 
     private int memtables() {

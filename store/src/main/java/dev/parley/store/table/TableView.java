@@ -18,6 +18,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 
 /** A published state. Must not be closed while another thread still reads from it. */
 final class TableView implements StateView {
@@ -138,6 +139,11 @@ final class TableView implements StateView {
     public long unchangedUpTo(Keyspace keyspace, KeyRange range, long since) {
         long newest = position.revision();
         return since >= newest ? since : read(tables -> changes.unchangedUpTo(tables, newest, keyspace, range, since));
+    }
+
+    @Override
+    public boolean visitRevisions(Keyspace keyspace, KeyRange range, long since, LongPredicate visitor) {
+        return read(tables -> tables.visitRevisions(keyspace, range, since, visitor));
     }
 
     @Override

@@ -15,16 +15,13 @@ import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Params;
 import dev.parley.store.config.ArchivedHistory;
-import dev.parley.store.config.ConfigHistoryItem;
+import dev.parley.store.config.UncompactedHistory;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Limits;
-import dev.parley.store.data.RevisionRecord;
-import dev.parley.store.proof.RevisionGap;
 import dev.parley.store.view.ClusterState;
 import io.javalin.http.Context;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** {@code /v1/config-history}: every version of an entry or of all with a prefix, newest first. */
 public final class ConfigHistoryResource implements Resource {
@@ -56,7 +53,9 @@ public final class ConfigHistoryResource implements Resource {
     private static JsonWriter page(ReadableFilter filter, OpenRead read, KeyRange range, long limit, long before) {
         long compacted = ClusterState.compactionRevision(read.view());
         ConfigHistoryPage page = new ConfigHistoryPage(read, filter, new HistoryRedactor(filter.caller()), limit);
-        addUncompacted(page, read, range, Math.min(before - 1, read.revision()), Math.max(1, compacted));
+        long newest = Math.min(before - 1, read.revision());
+        UncompactedHistory.visit(read.view(), range, newest, REVISIONS_PER_PAGE_MAX, page::add)
+                .ifPresent(page::continueAt);
         if (compacted <= 1) {
             return page.end(1);
         }
@@ -69,29 +68,5 @@ public final class ConfigHistoryResource implements Resource {
             throw read.mark(Compaction.problem("before", completeSince));
         }
         return page.end(completeSince);
-    }
-
-    private static void addUncompacted(
-            ConfigHistoryPage page, OpenRead read, KeyRange range, long newest, long oldest) {
-        int looked = 0;
-        for (long at = newest; at >= oldest; at--) {
-            Optional<RevisionRecord> record = read.view().revision(at);
-            if (record.isEmpty()) {
-                at = gapAt(read, at).before() + 1; // the next one is that before the gap
-                continue;
-            }
-            if (++looked > REVISIONS_PER_PAGE_MAX) {
-                page.continueAt(at);
-                return;
-            }
-            if (!page.add(ConfigHistoryItem.of(read.view(), record.get(), range))) {
-                return;
-            }
-        }
-    }
-
-    private static RevisionGap gapAt(OpenRead read, long revision) {
-        return RevisionGap.at(read.view(), revision)
-                .orElseThrow(() -> new IllegalStateException("there is no record of revision " + revision));
     }
 }
