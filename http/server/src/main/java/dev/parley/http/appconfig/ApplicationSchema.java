@@ -32,6 +32,7 @@ public final class ApplicationSchema {
 
     private final DocumentSchema compiled;
     private final SchemaOutline outline;
+    private final UnmergedDocuments unmerged;
     private final List<List<String>> profiles;
 
     /** @param schema without a {@link #malformation} */
@@ -39,6 +40,7 @@ public final class ApplicationSchema {
         JsonNode json = JsonReader.stored(schema);
         compiled = checker.documentSchema(schema);
         outline = SchemaOutline.of(json);
+        unmerged = new UnmergedDocuments(outline);
         profiles = profilesOf(json);
     }
 
@@ -84,7 +86,20 @@ public final class ApplicationSchema {
      * @throws UnrepresentableConfig if the configuration is too large to be checked
      */
     public List<Violation> violations(MergedConfig config, boolean isComplete) {
-        return SchemaDocument.allOf(config, outline).stream()
+        return violationsIn(SchemaDocument.allOf(config, outline), isComplete);
+    }
+
+    /**
+     * The {@link #violations} of the merged layers, if the layers are {@linkplain UnmergedDocuments simple enough} to find them without a merge.
+     *
+     * @param layers weakest first
+     */
+    public Optional<List<Violation>> violationsWithoutMerging(List<ConfigLayer> layers, boolean isComplete) {
+        return unmerged.of(layers).map(document -> violationsIn(List.of(document), isComplete));
+    }
+
+    private List<Violation> violationsIn(List<SchemaDocument> documents, boolean isComplete) {
+        return documents.stream()
                 .flatMap(document -> compiled.violations(document.json(), isComplete).stream()
                         .map(found -> new Violation(
                                 found.keys(),

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.coordination.config.DocumentSchema;
 import dev.parley.coordination.config.SchemaOutline;
 import dev.parley.http.message.JsonReader;
+import dev.parley.store.data.Bytes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 final class SchemaDocument {
     private static final int SPELLINGS_MAX = 16;
     private static final int DEPTH_MAX = 128;
+
+    /** A stored value, and the place at which the schema expects it. */
+    record Value(SchemaKeys place, Bytes json, Property.Source source) {}
 
     private record Leaf(List<String> keys, JsonNode value, Property.Source source) {}
 
@@ -61,6 +65,24 @@ final class SchemaDocument {
             unplaced = displaced;
         } while (!unplaced.isEmpty());
         return documents;
+    }
+
+    /**
+     * The document with all the values; empty if two of them compete for a place, or if they exceed a limit.
+     *
+     * @param values strongest first
+     */
+    static Optional<SchemaDocument> withoutConflict(List<Value> values) {
+        List<Leaf> leaves = new ArrayList<>(values.size());
+        var budget = new ExpansionBudget();
+        try {
+            values.forEach(
+                    each -> collect(each.place(), JsonReader.stored(each.json()), each.source(), budget, leaves));
+        } catch (UnrepresentableConfig tooLarge) {
+            return Optional.empty();
+        }
+        var document = new SchemaDocument();
+        return leaves.stream().allMatch(document::place) ? Optional.of(document) : Optional.empty();
     }
 
     /** Strongest first. */

@@ -7,6 +7,7 @@ import dev.parley.http.api.caller.Caller;
 import dev.parley.http.appconfig.ApplicationSchema;
 import dev.parley.http.appconfig.ApplicationSchema.Violation;
 import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.appconfig.MergedConfig;
 import dev.parley.http.appconfig.PropertyNames;
 import dev.parley.http.appconfig.UnrepresentableConfig;
 import dev.parley.store.access.AccessKind;
@@ -146,7 +147,12 @@ final class ApplicationCheck {
                 ? profiles.size() == 1 && profilesInUse(applied).contains(profiles.getFirst())
                 : schema.profiles().contains(profiles);
         try {
-            return layers.withMerged(prefixes(profiles), applied, merged -> {
+            return layers.withLayers(prefixes(profiles), applied, stack -> {
+                Optional<List<Violation>> unmerged = schema.violationsWithoutMerging(stack, isComplete);
+                if (unmerged.isPresent()) {
+                    return unmerged.get();
+                }
+                MergedConfig merged = MergedConfig.of(stack);
                 List<Violation> violations = schema.violations(merged, isComplete);
                 // A roll-out writes its entries when it finishes, and so can overtake another spelling in its layer.
                 return violations.isEmpty() && applied.size() > 1 && merged.dependsOnEntryOrder()

@@ -2,6 +2,7 @@ package dev.parley.http.api.config;
 
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.route.ApiRequest;
+import dev.parley.http.appconfig.ComparedLayers;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.MergedConfig;
@@ -17,11 +18,9 @@ import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
-import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.LayerPath;
 import dev.parley.store.rollout.Target;
 import dev.parley.store.view.ApplicationSchemas;
-import dev.parley.store.view.ConfigEntry;
 import dev.parley.store.view.Rollouts;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -35,7 +34,6 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * The layers of all applications in one snapshot, with or without some proposed changes and the values of running roll-outs. Layers are read
@@ -45,8 +43,6 @@ public final class ProposedLayers {
     /** Stands for the proposed changes in a list of the ids of roll-outs. */
     static final long PROPOSAL = -1;
 
-    private static final int CACHED_BYTES_MAX = 1 << 20;
-
     private final OpenRead read;
     private final ApiRequest request;
     private final BooleanSupplier isOverdue;
@@ -55,10 +51,7 @@ public final class ProposedLayers {
     /** For the prefix of each layer and the path of each schema, the paths that each roll-out or the proposal changes there. */
     private final NavigableMap<String, Map<Long, Set<Key>>> pending = new TreeMap<>();
 
-    private final Map<String, Map<String, Bytes>> cache = new HashMap<>();
-    private long cachedBytes;
-    private Predicate<String> isRelevant = entry -> true;
-    private final Map<String, Set<String>> storedProfiles = new HashMap<>();
+    private final SnapshotLayers stored;
 
     public ProposedLayers(OpenRead read, ApiRequest request, List<ConfigChange> changes, BooleanSupplier isOverdue) {
         this.read = read;
@@ -71,6 +64,10 @@ public final class ProposedLayers {
         for (long id : Rollouts.underWay(read.view())) {
             Rollouts.find(read.view(), id).orElseThrow().paths().forEach(path -> addPending(id, path));
         }
+        // A change of the shared base layer concerns every layer of every application. A past snapshot is read
+        // layer by layer, because its scan fails at any entry whose version is no longer kept.
+        String sharedBase = LayerNames.prefix(LayerNames.SHARED, LayerNames.BASE);
+        stored = new SnapshotLayers(read, !proposedIn(sharedBase).isEmpty() && !read.isHistorical());
     }
 
     /** Leaves out roll-outs that will be aborted before the proposal is made. */
@@ -84,13 +81,12 @@ public final class ProposedLayers {
      * @throws UnrepresentableConfig if the layer is too large to be read
      */
     public ConfigLayer stored(String prefix) {
-        return new ConfigLayer(prefix, stable(prefix));
+        return stored.layer(prefix);
     }
 
     /** Leaves the other stored entries out of all layers. The predicate gets an entry's path within its layer. */
     void restrictTo(Predicate<String> entries) {
-        isRelevant = entries;
-        cache.clear();
+        stored.restrictTo(entries);
     }
 
     private void addPending(long id, Key path) {
@@ -98,6 +94,13 @@ public final class ProposedLayers {
                         LayerPath.split(path).map(LayerPath::layer).orElse(path.toString()), absent -> new TreeMap<>())
                 .computeIfAbsent(id, absent -> new TreeSet<>())
                 .add(path);
+    }
+
+    /** The paths within the layer that the proposal changes. */
+    private List<String> proposedIn(String prefix) {
+        return pending.getOrDefault(prefix, Map.of()).getOrDefault(PROPOSAL, Set.of()).stream()
+                .map(path -> path.toString().substring(prefix.length()))
+                .toList();
     }
 
     /** The roll-outs, and {@link #PROPOSAL}, that change one of these layers or schemas. */
@@ -124,10 +127,17 @@ public final class ProposedLayers {
     public ProfileEffect effectOn(Target target) {
         List<String> prefixes = LayerNames.prefixes(target);
         try {
+            List<String> changed = prefixes.stream()
+                    .flatMap(prefix -> proposedIn(prefix).stream())
+                    .toList();
+            List<ConfigLayer> stable = layers(prefixes, List.of());
+            List<ConfigLayer> planned = stable.stream()
+                    .map(layer -> withChanges(layer, List.of(PROPOSAL)))
+                    .toList();
+            ComparedLayers layers = new ComparedLayers(stable, planned).narrowed(changed);
             return withMerged(
-                    prefixes,
-                    List.of(PROPOSAL),
-                    after -> withMerged(prefixes, List.of(), before -> ProfileEffect.between(before, after)));
+                    layers.after(),
+                    after -> withMerged(layers.before(), before -> ProfileEffect.between(before, after)));
         } catch (UnrepresentableConfig tooLarge) {
             return ProfileEffect.undeliverable(tooLarge.sentence());
         }
@@ -135,10 +145,7 @@ public final class ProposedLayers {
 
     /** The profiles, including the base, for which the application has a layer now or gets one from the selected changes. */
     Set<String> profilesOf(String application, Predicate<Long> selected) {
-        Set<String> profiles = new TreeSet<>(storedProfiles.computeIfAbsent(
-                application, absent -> ConfigAppListResource.layers(read, range(application + "/")).stream()
-                        .map(LayerNames::profileOf)
-                        .collect(Collectors.toSet())));
+        Set<String> profiles = new TreeSet<>(stored.profilesOf(application));
         pending.subMap(application + '/', application + (char) ('/' + 1))
                 .forEach((layer, changes) -> changes.forEach((id, paths) -> {
                     if (selected.test(id)
@@ -167,8 +174,7 @@ public final class ProposedLayers {
                 .filter(changes::contains)
                 .findFirst()
                 .map(id -> valueOf(id, path))
-                .orElseGet(() -> read.get(Keyspace.CONFIG, path)
-                        .map(live -> ConfigEntry.of(live).json()));
+                .orElseGet(() -> stored.schemaOf(application));
     }
 
     private Optional<Bytes> valueOf(long id, Key path) {
@@ -198,25 +204,40 @@ public final class ProposedLayers {
         return Need.of(Verb.READ, AccessKind.CONFIG, range(prefix));
     }
 
+    /** As {@link #withLayers}, for a caller that needs only the result of the merge. */
+    <T> T withMerged(List<String> prefixes, List<Long> applied, Function<MergedConfig, T> use) {
+        return withMerged(layers(prefixes, applied), use);
+    }
+
+    private <T> T withMerged(List<ConfigLayer> layers, Function<MergedConfig, T> use) {
+        return charged(layers, stack -> use.apply(MergedConfig.of(stack)));
+    }
+
     /**
-     * Merges layers, and charges the merge to the request's memory while it is in use.
+     * Reads layers, and charges a merge of them to the request's memory while they are in use.
      *
      * @param applied the changes that have taken effect, in that order
      * @throws UnrepresentableConfig if the layers are too large to be read
      * @throws Problem if the request's time is over
      */
-    <T> T withMerged(List<String> prefixes, List<Long> applied, Function<MergedConfig, T> use) {
+    <T> T withLayers(List<String> prefixes, List<Long> applied, Function<List<ConfigLayer>, T> use) {
+        return charged(layers(prefixes, applied), use);
+    }
+
+    private List<ConfigLayer> layers(List<String> prefixes, List<Long> applied) {
         if (isOverdue.getAsBoolean()) {
             throw Problem.of(
                     ProblemType.TIMED_OUT,
                     "The affected applications could not be checked in time, and nothing was changed; use a longer timeout.");
         }
-        List<ConfigLayer> layers =
-                prefixes.stream().map(prefix -> layer(prefix, applied)).toList();
+        return prefixes.stream().map(prefix -> layer(prefix, applied)).toList();
+    }
+
+    private <T> T charged(List<ConfigLayer> layers, Function<List<ConfigLayer>, T> use) {
         long heap = heapToMerge(layers);
         request.heap().require(heap);
         try {
-            return use.apply(MergedConfig.of(layers));
+            return use.apply(layers);
         } finally {
             request.heap().release(heap);
         }
@@ -224,33 +245,27 @@ public final class ProposedLayers {
 
     /** @throws UnrepresentableConfig if the layers are too large to be read */
     public static long heapToMerge(List<ConfigLayer> layers) {
-        long bytes = layers.stream().mapToLong(ProposedLayers::storedBytes).sum();
-        requireReadable(bytes);
+        long bytes = layers.stream().mapToLong(SnapshotLayers::storedBytes).sum();
+        SnapshotLayers.requireReadable(bytes);
         return LayerReader.heapToMerge(bytes);
     }
 
     /** Whether the proposal deletes the last entry of a layer. */
     boolean isEmptied(String prefix) {
-        return !stable(prefix).isEmpty()
+        return !stored.layer(prefix).entries().isEmpty()
                 && layer(prefix, List.of(PROPOSAL)).entries().isEmpty();
     }
 
-    private static long storedBytes(ConfigLayer layer) {
-        return layer.entries().entrySet().stream()
-                .mapToLong(entry -> layer.prefix().length()
-                        + Bytes.utf8(entry.getKey()).size()
-                        + entry.getValue().size())
-                .sum();
-    }
-
-    private static void requireReadable(long bytes) {
-        if (bytes > LayerReader.BYTES_MAX) {
-            throw new UnrepresentableConfig("The layers exceed " + LayerReader.BYTES_MAX + " bytes in total.", true);
-        }
-    }
-
     private ConfigLayer layer(String prefix, List<Long> applied) {
-        Map<String, Bytes> entries = new LinkedHashMap<>(stable(prefix));
+        return withChanges(stored.layer(prefix), applied);
+    }
+
+    private ConfigLayer withChanges(ConfigLayer stable, List<Long> applied) {
+        String prefix = stable.prefix();
+        if (applied.isEmpty() || !pending.containsKey(prefix)) {
+            return stable;
+        }
+        Map<String, Bytes> entries = new LinkedHashMap<>(stable.entries());
         for (long id : applied) {
             for (Key path : pending.getOrDefault(prefix, Map.of()).getOrDefault(id, Set.of())) {
                 String entry = path.toString().substring(prefix.length());
@@ -259,31 +274,6 @@ public final class ProposedLayers {
             }
         }
         return new ConfigLayer(prefix, entries);
-    }
-
-    /** The entries in the order of their last changes, which decides between two entries of one name. */
-    private Map<String, Bytes> stable(String prefix) {
-        if (cachedBytes > CACHED_BYTES_MAX) {
-            cache.clear();
-            cachedBytes = 0;
-        }
-        return cache.computeIfAbsent(prefix, absent -> {
-            Map<Long, Map<String, Bytes>> byRevision = new TreeMap<>();
-            long before = cachedBytes;
-            read.scan(Keyspace.CONFIG, range(prefix), false, (path, live) -> {
-                Bytes json = ConfigEntry.of(live).json();
-                byRevision
-                        .computeIfAbsent(live.modRevision(), revision -> new LinkedHashMap<>())
-                        .put(path.toString().substring(prefix.length()), json);
-                cachedBytes += path.bytes().size() + json.size();
-                return cachedBytes - before <= LayerReader.BYTES_MAX;
-            });
-            requireReadable(cachedBytes - before);
-            Map<String, Bytes> entries = new LinkedHashMap<>();
-            byRevision.values().forEach(entries::putAll);
-            entries.keySet().removeIf(isRelevant.negate());
-            return entries;
-        });
     }
 
     private static KeyRange range(String prefix) {

@@ -14,6 +14,11 @@
  *
  * <p><b>The schema of a whole service</b> is checked by {@code ApplicationCheck} on the node that proposes a change.
  * {@code ApplicationSchemas} makes every node refuse the proposal if a checked layer changes before the commit.
+ *
+ * <p><b>A change of a shared layer</b> concerns every service, so its check and its plan take three shortcuts.
+ * {@code SnapshotLayers} reads a service in one scan, {@code UnmergedDocuments} checks simple layers without merging
+ * them, and {@code ComparedLayers} merges only the entries that can influence the effect. Each falls back to the plain
+ * way where it does not apply, and has a random test that compares the two.
  */
 @NullMarked
 package dev.parley.http.api.config;
