@@ -24,11 +24,10 @@ public sealed interface AccessCommand extends Command.Conditional
                 AccessCommand.SetMode,
                 AccessCommand.Initialize,
                 IssuerCommand {
-    int SINCE_LEVEL = 4;
 
     @Override
     default int sinceLevel() {
-        return SINCE_LEVEL;
+        return EntryCodec.LEVEL_OF_USERS;
     }
 
     @Override
@@ -38,7 +37,7 @@ public sealed interface AccessCommand extends Command.Conditional
 
     /** Nodes below level 8 cannot decode a user's name that is not an ordinary name. */
     private static int levelOfUser(String name) {
-        return Bounds.isName(name) ? SINCE_LEVEL : EntryCodec.LEVEL_OF_USER_IDENTITIES;
+        return Bounds.isName(name) ? EntryCodec.LEVEL_OF_USERS : EntryCodec.LEVEL_OF_USER_IDENTITIES;
     }
 
     /** Makes a role, or changes it. */
@@ -59,7 +58,7 @@ public sealed interface AccessCommand extends Command.Conditional
                 return EntryCodec.LEVEL_OF_TEAMS;
             }
             boolean grantsSecrets = permissions.all().stream().anyMatch(granted -> granted.kind() == AccessKind.SECRET);
-            return grantsSecrets ? EntryCodec.LEVEL_OF_APP_CONFIG : SINCE_LEVEL;
+            return grantsSecrets ? EntryCodec.LEVEL_OF_APP_CONFIG : EntryCodec.LEVEL_OF_USERS;
         }
     }
 

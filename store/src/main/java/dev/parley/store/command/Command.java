@@ -35,7 +35,7 @@ public sealed interface Command {
 
     /** Before the etcd API all keys were text, and older nodes take an entry with another one for damaged. */
     private static int sinceLevel(Key key) {
-        return key.isText() ? EntryCodec.LOWEST_LEVEL : EtcdTransaction.SINCE_LEVEL;
+        return key.isText() ? EntryCodec.LOWEST_LEVEL : EntryCodec.LEVEL_OF_ETCD;
     }
 
     /** The condition on what it is about. */

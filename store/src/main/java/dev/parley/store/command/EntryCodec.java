@@ -25,10 +25,8 @@ import java.util.zip.CRC32C;
  *               | [2+n comment] | command
  * </pre>
  *
- * <p>Level 2 knows the correlation, level 3 what the etcd API needs, level 4 users and their rights, level 5 quotas, roll-outs and where a change of
- * rights comes from. Level 6 has no new entries, but refuses more, see {@link dev.parley.store.view.Access#guardsWhatOthersHave}. An entry
- * is of the lowest level that has all that is in it, see {@link
- * Command#sinceLevel}. Whoever writes must leave out what the agreed level does not know, see {@link #fit}.
+ * <p>An entry has the lowest level that includes everything in it, see {@link Command#sinceLevel}. A writer must leave out what the
+ * agreed level does not know, see {@link #fit}.
  *
  * The frame (level first, checksum last) is the same in every level to come. A submission is encoded once, when it is
  * taken, and batches are put together from the encoded ones.
@@ -37,69 +35,68 @@ public final class EntryCodec {
     /** Highest level that this program reads, and writes once the cluster agreed on it. */
     public static final int FORMAT_LEVEL = 21;
 
-    /**
-     * The level that adds secrets, releases that are large or conditional on prefixes, the archive of configuration history, the event
-     * {@code config_changed}, and the pause after a stage that no client read.
-     */
-    public static final int LEVEL_OF_APP_CONFIG = 7;
-
-    /** The level at which a deleted user's name stops owning anything, and user names may be e-mail addresses. */
-    public static final int LEVEL_OF_USER_IDENTITIES = 8;
-
-    /** The level at which a client's rejection counts although the roll-out already counts as many clients as it may. */
-    public static final int LEVEL_OF_LATE_REJECTIONS = 8;
-
-    /** The level at which a stage of a roll-out passes only on fresh evidence from its instances and from its health query. */
-    public static final int LEVEL_OF_TRIALS = 9;
-
-    /** From this level on, a stage of a roll-out makes up for the time in which none of its instances ran the new value. */
-    public static final int LEVEL_OF_STAGE_COVERAGE = 10;
-
-    /** From this level on, an application can have a schema for its merged layers. */
-    public static final int LEVEL_OF_APPLICATION_SCHEMAS = 10;
-
-    /** The level that adds issuers, permissions by profile, protections and reviews. */
-    public static final int LEVEL_OF_TEAMS = 11;
-
-    /** The level at which roll-outs know their targets, and a poll carries the report of its instance. */
-    public static final int LEVEL_OF_TARGETS = 12;
-
-    /** The level at which reviews follow their effect, deletions follow references, and incident responders can restore values. */
-    public static final int LEVEL_OF_PLANS = 13;
-
-    /** The level that adds chat formats for hooks, sealed webhook URLs and client secrets, and a reserve of tokens. */
-    public static final int LEVEL_OF_INTEGRATIONS = 14;
-
-    /** The level at which the workers of services are recorded, failed processes are retried, and nodes announce what they can run. */
-    public static final int LEVEL_OF_WORKERS = 15;
-
-    /** The level at which most counted limits have reserves, and channels and chat rooms can be deleted. */
-    public static final int LEVEL_OF_RESERVES = 16;
-
-    /** The level at which a stage needs an instance that stayed, and each part of a target needs a canary. */
-    public static final int LEVEL_OF_STAYS = 16;
-
-    /** The level at which an update of a job lets its current run finish. */
-    public static final int LEVEL_OF_GRACEFUL_UPDATES = 16;
-
-    /** The level at which a running instance keeps its user when another user updates the process. */
-    public static final int LEVEL_OF_INSTANCE_USERS = 17;
-
-    /** The level at which a job is accountable for its due times from its registration on, and restarts count across moves. */
-    public static final int LEVEL_OF_MISSED_RUNS = 18;
-
-    /** A value that needs a restart is tried only by an instance that has started with it. */
-    public static final int LEVEL_OF_RESTARTS = 19;
-
-    /** From this level on, the commit of a configuration change guards everything that its check has read, and nodes reserve turns. */
-    public static final int LEVEL_OF_SERIAL_CHANGES = 20;
-
-    /** From this level on, a chat message names its authenticated user, chat positions are compact, and full backups contain the chat. */
-    public static final int LEVEL_OF_LASTING_CHAT = 21;
+    // This table says what each format level brings. The numbers are stored in the log, so they never change.
 
     public static final int LOWEST_LEVEL = 1;
-
-    private static final int LEVEL_OF_CORRELATION = 2;
+    // A submission carries its correlation.
+    static final int LEVEL_OF_CORRELATION = 2;
+    // The commands of etcd's API exist, and keys need not be text.
+    static final int LEVEL_OF_ETCD = 3;
+    // Users and their permissions exist.
+    static final int LEVEL_OF_USERS = 4;
+    // Prefixes of keys can have quotas.
+    static final int LEVEL_OF_QUOTAS = 5;
+    // A change of the configuration can roll out in stages.
+    static final int LEVEL_OF_ROLLOUTS = 5;
+    // A submission carries its origin, and a ledger records each change of permissions.
+    public static final int LEVEL_OF_ACCESS_LEDGER = 5;
+    // Processes, hooks and members of groups have owners.
+    public static final int LEVEL_OF_OWNERS = 5;
+    // No entry is new, but nodes refuse more; see Access.guardsWhatOthersHave.
+    public static final int LEVEL_OF_GUARDS = 6;
+    // Secrets, releases that are large or conditional on prefixes, the archive of configuration history, the event
+    // config_changed, and the pause after a stage that no client read are added.
+    public static final int LEVEL_OF_APP_CONFIG = 7;
+    // A deleted user's name stops owning anything, and user names may be e-mail addresses.
+    public static final int LEVEL_OF_USER_IDENTITIES = 8;
+    // A client's rejection counts although the roll-out already counts as many clients as it may.
+    public static final int LEVEL_OF_LATE_REJECTIONS = 8;
+    // Every node knows the derived password for an external ensemble.
+    public static final int LEVEL_OF_DERIVED_PASSWORD = 8;
+    // A stage of a roll-out passes only on fresh evidence from its instances and from its health query.
+    public static final int LEVEL_OF_TRIALS = 9;
+    // A stage of a roll-out makes up for the time in which none of its instances ran the new value.
+    public static final int LEVEL_OF_STAGE_COVERAGE = 10;
+    // An application can have a schema for its merged layers.
+    public static final int LEVEL_OF_APPLICATION_SCHEMAS = 10;
+    // Nodes chain a hash through the entries of the log.
+    public static final int LEVEL_OF_HISTORY_CHAIN = 10;
+    // Issuers, permissions by profile, protections and reviews are added.
+    public static final int LEVEL_OF_TEAMS = 11;
+    // Roll-outs know their targets, and a poll carries the report of its instance.
+    public static final int LEVEL_OF_TARGETS = 12;
+    // Reviews follow their effect, deletions follow references, and incident responders can restore values.
+    public static final int LEVEL_OF_PLANS = 13;
+    // Chat formats for hooks, sealed webhook URLs and client secrets, and a reserve of tokens are added.
+    public static final int LEVEL_OF_INTEGRATIONS = 14;
+    // The workers of services are recorded, failed processes are retried, and nodes announce what they can run.
+    public static final int LEVEL_OF_WORKERS = 15;
+    // Most counted limits have reserves, and channels and chat rooms can be deleted.
+    public static final int LEVEL_OF_RESERVES = 16;
+    // A stage needs an instance that stayed, and each part of a target needs a canary.
+    public static final int LEVEL_OF_STAYS = 16;
+    // An update of a job lets its current run finish.
+    public static final int LEVEL_OF_GRACEFUL_UPDATES = 16;
+    // A running instance keeps its user when another user updates the process.
+    public static final int LEVEL_OF_INSTANCE_USERS = 17;
+    // A job is accountable for its due times from its registration on, and restarts count across moves.
+    public static final int LEVEL_OF_MISSED_RUNS = 18;
+    // A value that needs a restart is tried only by an instance that has started with it.
+    public static final int LEVEL_OF_RESTARTS = 19;
+    // The commit of a configuration change guards everything that its check has read, and nodes reserve turns.
+    public static final int LEVEL_OF_SERIAL_CHANGES = 20;
+    // A chat message names its authenticated user, chat positions are compact, and full backups contain the chat.
+    public static final int LEVEL_OF_LASTING_CHAT = 21;
 
     private static final int OPEN = 1;
     private static final int BATCH = 2;
@@ -158,8 +155,8 @@ public final class EntryCodec {
     /** What of a submission may be written at an agreed level. */
     public static Submission fit(Submission submission, int agreedLevel) {
         Submission commented = agreedLevel >= LEVEL_OF_PLANS ? submission : submission.withComment("");
-        Submission located = agreedLevel >= Submission.SINCE_LEVEL_OF_ORIGIN ? commented : commented.from("");
-        Submission known = agreedLevel >= AccessCommand.SINCE_LEVEL ? located : located.withoutUser();
+        Submission located = agreedLevel >= LEVEL_OF_ACCESS_LEDGER ? commented : commented.from("");
+        Submission known = agreedLevel >= LEVEL_OF_USERS ? located : located.withoutUser();
         return agreedLevel >= LEVEL_OF_CORRELATION ? known : known.causedBy("");
     }
 
@@ -205,8 +202,8 @@ public final class EntryCodec {
         }
         CommandCodec.write(out, submission.command());
         int levelOfRest = origin
-                ? Submission.SINCE_LEVEL_OF_ORIGIN
-                : user ? AccessCommand.SINCE_LEVEL : correlation ? LEVEL_OF_CORRELATION : LOWEST_LEVEL;
+                ? LEVEL_OF_ACCESS_LEDGER
+                : user ? LEVEL_OF_USERS : correlation ? LEVEL_OF_CORRELATION : LOWEST_LEVEL;
         int level = Math.max(submission.command().sinceLevel(), comment ? LEVEL_OF_PLANS : levelOfRest);
         return new EncodedSubmission(level, out.toBytes());
     }
@@ -300,8 +297,8 @@ public final class EntryCodec {
                 | HAS_IDEMPOTENCY
                 | HAS_FENCES
                 | (level >= LEVEL_OF_CORRELATION ? HAS_CORRELATION : 0)
-                | (level >= AccessCommand.SINCE_LEVEL ? HAS_USER : 0)
-                | (level >= Submission.SINCE_LEVEL_OF_ORIGIN ? HAS_ORIGIN : 0)
+                | (level >= LEVEL_OF_USERS ? HAS_USER : 0)
+                | (level >= LEVEL_OF_ACCESS_LEDGER ? HAS_ORIGIN : 0)
                 | (level >= LEVEL_OF_PLANS ? HAS_COMMENT : 0);
         if ((flags & ~known) != 0) {
             throw new Malformed("a submission has unknown flags " + flags);

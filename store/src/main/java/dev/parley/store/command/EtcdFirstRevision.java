@@ -11,7 +11,7 @@ import java.util.List;
 public record EtcdFirstRevision() implements Command.ClientCommand {
     @Override
     public int sinceLevel() {
-        return EtcdTransaction.SINCE_LEVEL;
+        return EntryCodec.LEVEL_OF_ETCD;
     }
 
     @Override

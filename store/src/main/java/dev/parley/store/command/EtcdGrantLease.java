@@ -21,7 +21,7 @@ public record EtcdGrantLease(long lease, Duration ttl) implements Command.Client
 
     @Override
     public int sinceLevel() {
-        return EtcdTransaction.SINCE_LEVEL;
+        return EntryCodec.LEVEL_OF_ETCD;
     }
 
     @Override

@@ -21,7 +21,6 @@ import java.util.stream.Stream;
  */
 public record EtcdTransaction(List<Compare> comparisons, List<Request> success, List<Request> failure)
         implements ClientCommand {
-    static final int SINCE_LEVEL = 3;
 
     public EtcdTransaction {
         comparisons = Bounds.list("comparisons", comparisons, Limits.COMPARISONS_PER_TRANSACTION_MAX);
@@ -77,7 +76,7 @@ public record EtcdTransaction(List<Compare> comparisons, List<Request> success, 
 
     @Override
     public int sinceLevel() {
-        return SINCE_LEVEL;
+        return EntryCodec.LEVEL_OF_ETCD;
     }
 
     @Override

@@ -49,7 +49,7 @@ public sealed interface LeaderCommand extends Command.SystemCommand {
     record CountQuotas(long epoch) implements LeaderCommand {
         @Override
         public int sinceLevel() {
-            return QuotaCommand.SINCE_LEVEL;
+            return EntryCodec.LEVEL_OF_QUOTAS;
         }
     }
 

@@ -9,7 +9,6 @@ import java.util.List;
 
 /** Changes how much may be stored below a prefix of keys, see {@link Quotas}. */
 public sealed interface QuotaCommand extends Command.Conditional {
-    int SINCE_LEVEL = 5;
 
     /** The key of a quota in its keyspace has one byte more. */
     int PREFIX_BYTES_MAX = Key.SIZE_BYTES_MAX - 1;
@@ -18,7 +17,7 @@ public sealed interface QuotaCommand extends Command.Conditional {
 
     @Override
     default int sinceLevel() {
-        return SINCE_LEVEL;
+        return EntryCodec.LEVEL_OF_QUOTAS;
     }
 
     @Override

@@ -13,7 +13,6 @@ import java.util.List;
 
 /** About changes of the configuration that reach the clients in stages. */
 public sealed interface RolloutCommand extends Command.ClientCommand {
-    int SINCE_LEVEL = 5;
 
     @Override
     default List<KeyRange> writes(Found found) {
@@ -22,7 +21,7 @@ public sealed interface RolloutCommand extends Command.ClientCommand {
 
     @Override
     default int sinceLevel() {
-        return SINCE_LEVEL;
+        return EntryCodec.LEVEL_OF_ROLLOUTS;
     }
 
     /** Proposes changes as any other, which the members' acks do not put into force but begin to roll out. */
@@ -36,7 +35,8 @@ public sealed interface RolloutCommand extends Command.ClientCommand {
         @Override
         public int sinceLevel() {
             return Math.max(
-                    plan.healthQuery().isPresent() ? EntryCodec.LEVEL_OF_TRIALS : SINCE_LEVEL, proposal.sinceLevel());
+                    plan.healthQuery().isPresent() ? EntryCodec.LEVEL_OF_TRIALS : EntryCodec.LEVEL_OF_ROLLOUTS,
+                    proposal.sinceLevel());
         }
     }
 

@@ -29,8 +29,6 @@ public record Submission(
     /** The user that stands for whoever knows the cluster's secret. No other user has a name like that. */
     public static final String OPERATOR = "@operator";
 
-    static final int SINCE_LEVEL_OF_ORIGIN = 5;
-
     public Submission {
         Bounds.text("correlation", correlation);
         Bounds.text("author", author);

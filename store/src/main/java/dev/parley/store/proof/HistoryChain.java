@@ -26,11 +26,10 @@ import java.util.zip.CRC32;
  * <p>The chain detects accidents, not forgery. It hashes a checksum of each entry instead of the entry, which keeps the cost per write
  * negligible.
  *
- * @param terms the newest terms, oldest first; empty until the cluster has reached {@link #SINCE_LEVEL}
+ * @param terms the newest terms, oldest first; empty until the cluster has reached {@code EntryCodec.LEVEL_OF_HISTORY_CHAIN}
  */
 public record HistoryChain(Head head, List<Term> terms) {
 
-    public static final int SINCE_LEVEL = 10;
     public static final HistoryChain EMPTY = new HistoryChain(new Head(0, 0, 0, 0, 0), List.of());
     public static final int TERMS_MAX = 128;
 

@@ -93,7 +93,7 @@ public final class Applier {
         Applied applied = machine.apply(
                 store.map(), stored.index().value(), stored.content().size(), entry);
         long revision = revisionAfter(applied, store.position().revision());
-        if (agreedLevel >= HistoryChain.SINCE_LEVEL) {
+        if (agreedLevel >= EntryCodec.LEVEL_OF_HISTORY_CHAIN) {
             history = history.append(
                     stored.index().value(),
                     StoredEntry.epochOf(stored.stamp()),

@@ -4,6 +4,7 @@ import dev.parley.store.access.IssuerSettings;
 import dev.parley.store.access.Permission;
 import dev.parley.store.access.UserBinding;
 import dev.parley.store.command.AccessCommand;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.IssuerCommand;
 import dev.parley.store.command.LedgerCommand;
 import dev.parley.store.command.Submission;
@@ -27,8 +28,6 @@ import java.util.stream.Collectors;
  * Passwords and secrets of tokens are left out, and so are their hashes.
  */
 final class AccessLedger {
-    /** Members that read this level have the ledger. Before all do, nobody writes it, because states would differ. */
-    private static final int SINCE_LEVEL = 5;
 
     private static final int VALUE_CHARS_MAX = 64 << 10;
 
@@ -43,7 +42,7 @@ final class AccessLedger {
                             case LedgerCommand.LoadEntries load -> load.ledger();
                         })
                 && !submission.user().equals(Submission.OPERATOR)
-                && ClusterState.formatLevel(run.map()) >= SINCE_LEVEL;
+                && ClusterState.formatLevel(run.map()) >= EntryCodec.LEVEL_OF_ACCESS_LEDGER;
     }
 
     /** Empty when the node that proposed the change did not say where it comes from: it did so before all members had the ledger. */

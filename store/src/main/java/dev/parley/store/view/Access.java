@@ -7,6 +7,7 @@ import dev.parley.store.access.Permissions;
 import dev.parley.store.access.Rights;
 import dev.parley.store.access.UserBinding;
 import dev.parley.store.command.AccessCommand;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
@@ -34,9 +35,6 @@ import java.util.function.Predicate;
 public final class Access {
     /** The role that may do everything. It is always there. */
     public static final String ROOT = "root";
-
-    private static final int OWNERS_SINCE_LEVEL = 5;
-    private static final int GUARDS_SINCE_LEVEL = 6;
 
     private Access() {}
 
@@ -253,12 +251,12 @@ public final class Access {
      * tokens with more rights than the caller's. Before all do, none does, because states would differ.
      */
     public static boolean guardsWhatOthersHave(MapView view) {
-        return ClusterState.formatLevel(view) >= GUARDS_SINCE_LEVEL;
+        return ClusterState.formatLevel(view) >= EntryCodec.LEVEL_OF_GUARDS;
     }
 
     /** Whether all nodes write down whose processes, hooks and members of groups are. */
     public static boolean hasOwners(MapView view) {
-        return ClusterState.formatLevel(view) >= OWNERS_SINCE_LEVEL;
+        return ClusterState.formatLevel(view) >= EntryCodec.LEVEL_OF_OWNERS;
     }
 
     /** The user who registered a process or made a hook; empty when nobody had said who it was. */

@@ -3,6 +3,7 @@ package dev.parley.http.node;
 import dev.parley.coordination.zookeeper.connection.DerivedPassword;
 import dev.parley.coordination.zookeeper.connection.EnsembleConnection;
 import dev.parley.http.node.runtime.StopSignal;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.ClusterState;
@@ -11,8 +12,6 @@ import java.util.Optional;
 
 /** Moves a cluster on an external ensemble to the {@link DerivedPassword} once its last node is upgraded. */
 record PasswordMigration(EnsembleConnection connection, Replica replica) {
-    /** Nodes that cannot read this format level do not know the derived password either. */
-    private static final int SINCE_LEVEL = 8;
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
@@ -30,7 +29,7 @@ record PasswordMigration(EnsembleConnection connection, Replica replica) {
             return false;
         }
         try (StateView view = newest.get()) {
-            return ClusterState.formatLevel(view) >= SINCE_LEVEL;
+            return ClusterState.formatLevel(view) >= EntryCodec.LEVEL_OF_DERIVED_PASSWORD;
         }
     }
 }

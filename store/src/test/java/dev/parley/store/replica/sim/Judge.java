@@ -47,7 +47,7 @@ final class Judge {
             if (!(EntryCodec.decode(content) instanceof EntryCodec.Decoded.Entry(LogEntry entry))) {
                 throw new AssertionError("entry " + index + " cannot be read");
             }
-            boolean chained = ClusterState.formatLevel(reference) >= HistoryChain.SINCE_LEVEL;
+            boolean chained = ClusterState.formatLevel(reference) >= EntryCodec.LEVEL_OF_HISTORY_CHAIN;
             Applied applied = StateMachine.apply(reference, index, content.size(), entry);
             if (chained) {
                 boolean opensWriter = entry instanceof LogEntry.Open;
