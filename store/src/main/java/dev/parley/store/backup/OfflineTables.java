@@ -1,6 +1,7 @@
 package dev.parley.store.backup;
 
 import dev.parley.store.log.LogEvent.StoredEntry;
+import dev.parley.store.log.ReplicaFault;
 import dev.parley.store.replica.Applier;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.storage.StoreFailure;
@@ -72,7 +73,7 @@ public final class OfflineTables {
     public static Applier.Step.Done apply(Applier applier, StoredEntry entry) {
         return switch (applier.apply(entry)) {
             case Applier.Step.Done done -> done;
-            case Applier.Step.Impossible(String problem, String detail) ->
+            case Applier.Step.Impossible(ReplicaFault problem, String detail) ->
                 throw new StoreFailure("cannot replay the log (" + problem + "): " + detail);
         };
     }

@@ -64,7 +64,7 @@ public sealed interface LogEvent {
     record Hint() implements LogEvent {}
 
     /** An invariant of the log is broken; the node must stop serving and say so. */
-    record Broken(String problem, String detail) implements LogEvent {}
+    record Broken(ReplicaFault problem, String detail) implements LogEvent {}
 
     /**
      * An entry as stored.

@@ -38,7 +38,7 @@ public interface ReplicatedLog extends AutoCloseable {
     /**
      * Asks whether the entry at {@code applied} still is the one with {@code stamp}. A mismatch is certain only after an append of
      * this session was answered. Answered by {@link LogEvent.Verified}, {@link LogEvent.BehindTrim}, {@link
-     * LogEvent.ReadFailed} or {@link LogEvent.Broken} with reason {@code log-behind-replica}.
+     * LogEvent.ReadFailed} or {@link LogEvent.Broken} with reason {@link ReplicaFault#LOG_BEHIND_REPLICA}.
      */
     void verify(LogIndex applied, long stamp);
 

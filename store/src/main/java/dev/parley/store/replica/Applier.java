@@ -10,6 +10,7 @@ import dev.parley.store.data.StateMap;
 import dev.parley.store.log.LogEvent.StoredEntry;
 import dev.parley.store.log.LogIndex;
 import dev.parley.store.log.LogPage;
+import dev.parley.store.log.ReplicaFault;
 import dev.parley.store.proof.HistoryChain;
 import dev.parley.store.state.ApplyCache;
 import dev.parley.store.state.StateMachine;
@@ -38,7 +39,7 @@ public final class Applier {
         record Done(Applied applied, List<RevisionRecord> revisions) implements Step {}
 
         /** It was not applied, and nothing after it can be. */
-        record Impossible(String problem, String detail) implements Step {}
+        record Impossible(ReplicaFault problem, String detail) implements Step {}
     }
 
     private final StateStore store;
@@ -68,7 +69,7 @@ public final class Applier {
         if (agreedLevel > EntryCodec.FORMAT_LEVEL) {
             // Newer programs may apply even old commands in another way from that level on.
             return new Step.Impossible(
-                    "entry-of-newer-format",
+                    ReplicaFault.ENTRY_OF_NEWER_FORMAT,
                     "the cluster uses format level " + agreedLevel
                             + ", but this version of Parley only reads up to level " + EntryCodec.FORMAT_LEVEL
                             + "; upgrade this node to the version that the other nodes run");
@@ -76,15 +77,17 @@ public final class Applier {
         LogIndex expected = store.position().applied().next();
         if (!stored.index().equals(expected)) {
             return new Step.Impossible(
-                    "log-out-of-order", "expected log entry " + expected + ", but received entry " + stored.index());
+                    ReplicaFault.LOG_OUT_OF_ORDER,
+                    "expected log entry " + expected + ", but received entry " + stored.index());
         }
         return switch (EntryCodec.decode(stored.content())) {
             case Decoded.Unreadable(int level) ->
                 new Step.Impossible(
-                        "entry-of-newer-format",
+                        ReplicaFault.ENTRY_OF_NEWER_FORMAT,
                         "entry " + expected + " has format level " + level
                                 + ", but this version of Parley only reads up to level " + EntryCodec.FORMAT_LEVEL);
-            case Decoded.Damaged(String why) -> new Step.Impossible("entry-damaged", "entry " + expected + ": " + why);
+            case Decoded.Damaged(String why) ->
+                new Step.Impossible(ReplicaFault.ENTRY_DAMAGED, "entry " + expected + ": " + why);
             case Decoded.Entry(LogEntry entry) -> apply(stored, entry);
         };
     }

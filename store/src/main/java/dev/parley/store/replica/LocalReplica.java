@@ -7,6 +7,7 @@ import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.log.LogEvent;
 import dev.parley.store.log.LogTail;
+import dev.parley.store.log.ReplicaFault;
 import dev.parley.store.log.ReplicatedLog;
 import dev.parley.store.storage.StateStore;
 import dev.parley.store.storage.StateView;
@@ -288,7 +289,7 @@ public final class LocalReplica implements Replica, AutoCloseable {
     }
 
     /** Permanently stops applying entries and serving requests, and flushes the state. Any thread. */
-    public void stopServing(String problem, String detail) {
+    public void stopServing(ReplicaFault problem, String detail) {
         inbox.addUnbounded(core -> core.fail(problem, detail));
     }
 

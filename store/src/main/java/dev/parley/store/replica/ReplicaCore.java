@@ -4,6 +4,7 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.log.LogEvent;
 import dev.parley.store.log.LogEvent.StoredEntry;
 import dev.parley.store.log.LogTail;
+import dev.parley.store.log.ReplicaFault;
 import dev.parley.store.log.ReplicatedLog;
 import dev.parley.store.proof.HistoryChain;
 import dev.parley.store.replica.Replica.Refusal;
@@ -25,7 +26,6 @@ import java.util.function.Supplier;
  * trusted: the core must not be used again, and the node must halt.
  */
 final class ReplicaCore {
-    private static final String LOG_BEHIND_REPLICA = "log-behind-replica";
 
     private final ReplicaConfig config;
     private final ReplicatedLog log;
@@ -95,8 +95,9 @@ final class ReplicaCore {
                 config.node(), log.id(), store, snapshots, session, readiness, pipeline, this::onSnapshot);
         store.log()
                 .filter(followed -> !followed.equals(log.id()))
-                .ifPresent(followed ->
-                        fail("store-of-another-log", "this node's tables belong to a different log, " + followed));
+                .ifPresent(followed -> fail(
+                        ReplicaFault.STORE_OF_ANOTHER_LOG,
+                        "this node's tables belong to a different log, " + followed));
     }
 
     // -- inputs ---------------------------------------------------------------------------------------------------
@@ -200,7 +201,7 @@ final class ReplicaCore {
             }
             case LogEvent.Verified(var content) -> onVerified(content);
             case LogEvent.Hint ignored -> poller.permit();
-            case LogEvent.Broken(String what, String detail) -> onBroken(what, detail);
+            case LogEvent.Broken(ReplicaFault what, String detail) -> onBroken(what, detail);
         }
     }
 
@@ -298,10 +299,10 @@ final class ReplicaCore {
         }
     }
 
-    private void onBroken(String what, String detail) {
+    private void onBroken(ReplicaFault what, String detail) {
         if (session.phase() instanceof SessionPhase.Rechecking
                 && poller.isVerifying()
-                && what.equals(LOG_BEHIND_REPLICA)) {
+                && what == ReplicaFault.LOG_BEHIND_REPLICA) {
             poller.answered();
             session.onRecheckFailed();
         } else {
@@ -312,7 +313,9 @@ final class ReplicaCore {
     private void onVerified(Optional<Bytes> content) {
         if (poller.answered()) {
             if (content.isPresent() && !HistoryChain.read(store.map()).endsWith(content.get())) {
-                fail(LOG_BEHIND_REPLICA, "entry " + appliedIndex() + " differs from the entry that this node applied");
+                fail(
+                        ReplicaFault.LOG_BEHIND_REPLICA,
+                        "entry " + appliedIndex() + " differs from the entry that this node applied");
                 return;
             }
             session.onVerified();
@@ -359,7 +362,7 @@ final class ReplicaCore {
         }
         for (StoredEntry entry : entries) {
             switch (applier.apply(entry)) {
-                case Applier.Step.Impossible(String what, String detail) -> {
+                case Applier.Step.Impossible(ReplicaFault what, String detail) -> {
                     fail(what, detail);
                     return;
                 }
@@ -416,7 +419,9 @@ final class ReplicaCore {
             return;
         }
         if (!recovery.install(incoming)) {
-            fail(LOG_BEHIND_REPLICA, "the tables of the other nodes do not continue the history of this node's tables");
+            fail(
+                    ReplicaFault.LOG_BEHIND_REPLICA,
+                    "the tables of the other nodes do not continue the history of this node's tables");
             return;
         }
         applier.stateReplaced();
@@ -433,7 +438,7 @@ final class ReplicaCore {
     // -- ending ---------------------------------------------------------------------------------------------------
 
     /** Ends apply, reads, writes and leadership for good. The process goes on, and with it the log's server if it has one. */
-    void fail(String what, String detail) {
+    void fail(ReplicaFault what, String detail) {
         // The memtable may be the only remaining copy of entries that the log has lost.
         store.requestFlush();
         readiness.broken(what + ": " + detail);

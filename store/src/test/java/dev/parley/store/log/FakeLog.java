@@ -138,10 +138,10 @@ public final class FakeLog {
             return new LogEvent.BehindTrim(new LogIndex(trimmed));
         }
         if (applied > entries.size()) {
-            return new LogEvent.Broken("log-behind-replica", "entry " + applied + " is not there");
+            return new LogEvent.Broken(ReplicaFault.LOG_BEHIND_REPLICA, "entry " + applied + " is not there");
         }
         return entry(applied).stamp() == stamp
                 ? new LogEvent.Verified(Optional.of(entry(applied).content()))
-                : new LogEvent.Broken("log-behind-replica", "entry " + applied + " is another one");
+                : new LogEvent.Broken(ReplicaFault.LOG_BEHIND_REPLICA, "entry " + applied + " is another one");
     }
 }

@@ -156,7 +156,7 @@ public abstract class ReplicatedLogContract {
             LogEvent answer = probe.verify(at, stamp + 1);
 
             assertEquals(
-                    "log-behind-replica",
+                    ReplicaFault.LOG_BEHIND_REPLICA,
                     assertInstanceOf(LogEvent.Broken.class, answer).problem());
         }
     }
@@ -169,7 +169,7 @@ public abstract class ReplicatedLogContract {
             LogEvent answer = probe.verify(index(at.value() + 10), 1);
 
             assertEquals(
-                    "log-behind-replica",
+                    ReplicaFault.LOG_BEHIND_REPLICA,
                     assertInstanceOf(LogEvent.Broken.class, answer).problem());
         }
     }

@@ -4,6 +4,7 @@ import dev.parley.coordination.zookeeper.server.ServingMember.Outcome;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.log.LogEvent;
 import dev.parley.store.log.LogIndex;
+import dev.parley.store.log.ReplicaFault;
 import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -74,7 +75,7 @@ final class Appender {
         if (entry.size() > context.config().entryBytesMax()) {
             context.emit(new LogEvent.AppendRefused(ticket));
             context.broken(
-                    "entry-too-large",
+                    ReplicaFault.ENTRY_TOO_LARGE,
                     entry.size() + " bytes exceed ZooKeeper's entry size limit of "
                             + context.config().entryBytesMax());
             return;
@@ -142,7 +143,7 @@ final class Appender {
             }
             case NOAUTH -> {
                 context.emit(new LogEvent.AppendRefused(ticket));
-                context.broken("no-access", "ZooKeeper rejected the cluster secret");
+                context.broken(ReplicaFault.NO_ACCESS, "ZooKeeper rejected the cluster secret");
             }
             case QUOTAEXCEEDED -> {
                 context.emit(new LogEvent.QuotaExceeded(OptionalLong.of(ticket)));
@@ -160,7 +161,7 @@ final class Appender {
     private void stored(LogConnection link, long ticket, long target, long targetBase, String path) {
         OptionalInt sequence = LogPaths.sequenceOf(path);
         if (sequence.isEmpty()) {
-            context.broken("bad-name", "ZooKeeper created a log entry with the unexpected name " + path);
+            context.broken(ReplicaFault.BAD_NAME, "ZooKeeper created a log entry with the unexpected name " + path);
             return;
         }
         long index = targetBase + sequence.getAsInt();
@@ -189,7 +190,8 @@ final class Appender {
     private void roll(LogConnection link) {
         state = State.ROLLING;
         if (++rollAttempts > ROLL_ATTEMPTS_MAX) {
-            context.broken("cannot-roll", "could not open a log segment after " + ROLL_ATTEMPTS_MAX + " attempts");
+            context.broken(
+                    ReplicaFault.CANNOT_ROLL, "could not open a log segment after " + ROLL_ATTEMPTS_MAX + " attempts");
             return;
         }
         lookAgain = false;
@@ -215,7 +217,8 @@ final class Appender {
                 link.answered();
                 Optional<RootRecord> root = RootRecord.decode(data);
                 if (root.isEmpty()) {
-                    context.broken("bad-root", context.paths().root() + " does not contain a valid root record");
+                    context.broken(
+                            ReplicaFault.BAD_ROOT, context.paths().root() + " does not contain a valid root record");
                     return;
                 }
                 context.segments().learn(root.get().segment(), root.get().base());
@@ -223,8 +226,9 @@ final class Appender {
             }
             case NONODE ->
                 context.broken(
-                        "log-behind-replica", "the log " + context.paths().log() + " does not exist in ZooKeeper");
-            case NOAUTH -> context.broken("no-access", "ZooKeeper rejected the cluster secret");
+                        ReplicaFault.LOG_BEHIND_REPLICA,
+                        "the log " + context.paths().log() + " does not exist in ZooKeeper");
+            case NOAUTH -> context.broken(ReplicaFault.NO_ACCESS, "ZooKeeper rejected the cluster secret");
             case CONNECTIONLOSS, SESSIONEXPIRED -> {} // the next link begins anew
             default -> rollAgain(link, rc);
         }

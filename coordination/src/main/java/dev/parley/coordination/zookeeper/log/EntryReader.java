@@ -5,6 +5,7 @@ import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.log.LogEvent;
 import dev.parley.store.log.LogEvent.StoredEntry;
 import dev.parley.store.log.LogIndex;
+import dev.parley.store.log.ReplicaFault;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -111,7 +112,7 @@ final class EntryReader {
             trimmed(root.trimmed());
         } else if (context.segments().locate(wanted).isEmpty()) {
             broken(
-                    "segment-missing",
+                    ReplicaFault.SEGMENT_MISSING,
                     "no segment contains entry " + wanted + ", but the log was only trimmed up to entry "
                             + root.trimmed());
         } else {
@@ -295,7 +296,7 @@ final class EntryReader {
         answered(new LogEvent.BehindTrim(new LogIndex(to)));
     }
 
-    private void broken(String problem, String detail) {
+    private void broken(ReplicaFault problem, String detail) {
         answered(new LogEvent.Broken(problem, detail));
     }
 

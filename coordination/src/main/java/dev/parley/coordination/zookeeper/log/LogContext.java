@@ -1,6 +1,7 @@
 package dev.parley.coordination.zookeeper.log;
 
 import dev.parley.store.log.LogEvent;
+import dev.parley.store.log.ReplicaFault;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -74,7 +75,7 @@ final class LogContext {
         try {
             next.run();
         } catch (RuntimeException thrown) {
-            broken("internal-error", "internal error in the replicated log: " + thrown);
+            broken(ReplicaFault.INTERNAL_ERROR, "internal error in the replicated log: " + thrown);
         }
     }
 
@@ -110,7 +111,7 @@ final class LogContext {
         }
     }
 
-    void broken(String problem, String detail) {
+    void broken(ReplicaFault problem, String detail) {
         emit(new LogEvent.Broken(problem, detail));
     }
 

@@ -4,6 +4,7 @@ import dev.parley.coordination.zookeeper.connection.DerivedPassword;
 import dev.parley.coordination.zookeeper.connection.EnsembleConnection;
 import dev.parley.coordination.zookeeper.recipe.MemberAnnouncement;
 import dev.parley.store.log.LogIndex;
+import dev.parley.store.log.ReplicaFault;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -52,9 +53,9 @@ public final class LogFormation {
     /** Why a node must not join now. */
     public enum Reason {
         /** This node has applied a log that the ensemble does not know (any more). */
-        LOG_BEHIND_REPLICA("log-behind-replica"),
+        LOG_BEHIND_REPLICA(ReplicaFault.LOG_BEHIND_REPLICA.toString()),
         /** As before, and the ensemble has another log: this node's data belongs to another cluster, or to a log that was given up. */
-        OTHER_LOG("log-behind-replica"),
+        OTHER_LOG(ReplicaFault.LOG_BEHIND_REPLICA.toString()),
         /** There is no log, this node has nothing, but not every peer says the same. */
         PEERS_NOT_FRESH("peers-not-fresh"),
         /** This node would replace a log whose members still have sessions. */

@@ -3,6 +3,7 @@ package dev.parley.coordination.zookeeper.log;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.log.LogEvent;
 import dev.parley.store.log.LogIndex;
+import dev.parley.store.log.ReplicaFault;
 import java.util.Optional;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.data.Stat;
@@ -115,7 +116,7 @@ final class PositionVerifier {
     }
 
     private static LogEvent behind(String detail) {
-        return new LogEvent.Broken("log-behind-replica", detail);
+        return new LogEvent.Broken(ReplicaFault.LOG_BEHIND_REPLICA, detail);
     }
 
     private void answer(long asked, LogEvent event) {

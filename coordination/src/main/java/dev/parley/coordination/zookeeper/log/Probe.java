@@ -1,5 +1,6 @@
 package dev.parley.coordination.zookeeper.log;
 
+import dev.parley.store.log.ReplicaFault;
 import java.util.OptionalLong;
 
 /**
@@ -27,7 +28,7 @@ record Probe(long next, SegmentTable.Place place, OptionalLong creates, boolean 
         /** The table of segments is out of date: load it and ask again. */
         record OtherSegment() implements Finding {}
 
-        record Broken(String problem, String detail) implements Finding {}
+        record Broken(ReplicaFault problem, String detail) implements Finding {}
     }
 
     Finding decide() {
@@ -36,7 +37,7 @@ record Probe(long next, SegmentTable.Place place, OptionalLong creates, boolean 
         }
         if (creates.isEmpty()) {
             return new Finding.Broken(
-                    "segment-missing",
+                    ReplicaFault.SEGMENT_MISSING,
                     "segment " + place.segment() + " is missing, but the log was only trimmed up to entry "
                             + root.trimmed());
         }
@@ -51,7 +52,7 @@ record Probe(long next, SegmentTable.Place place, OptionalLong creates, boolean 
             return new Finding.OtherSegment();
         }
         return new Finding.Broken(
-                "segment-short",
+                ReplicaFault.SEGMENT_SHORT,
                 "segment " + place.segment() + " contains " + creates.getAsLong()
                         + " entries, but the next segment starts at "
                         + place.end().getAsLong());
@@ -60,7 +61,7 @@ record Probe(long next, SegmentTable.Place place, OptionalLong creates, boolean 
     private Finding created() {
         if (looked) {
             return new Finding.Broken(
-                    "entry-missing",
+                    ReplicaFault.ENTRY_MISSING,
                     "entry " + next + " (segment " + place.segment() + ", sequence " + place.sequence(next)
                             + ") was deleted or replaced, but the log was only trimmed up to entry " + root.trimmed());
         }

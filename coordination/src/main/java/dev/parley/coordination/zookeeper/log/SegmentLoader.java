@@ -1,5 +1,6 @@
 package dev.parley.coordination.zookeeper.log;
 
+import dev.parley.store.log.ReplicaFault;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +22,7 @@ final class SegmentLoader {
         /** Nothing is known; ask again when connected. */
         record Failed(String why) implements Loaded {}
 
-        record Broken(String problem, String detail) implements Loaded {}
+        record Broken(ReplicaFault problem, String detail) implements Loaded {}
     }
 
     /** Reads every segment's base, and the root last; {@code onLoaded} is not called when the link is gone by then. */
@@ -54,7 +55,7 @@ final class SegmentLoader {
 
     private static Loaded failure(Code code) {
         return code == Code.NOAUTH
-                ? new Loaded.Broken("no-access", "ZooKeeper rejected the cluster secret")
+                ? new Loaded.Broken(ReplicaFault.NO_ACCESS, "ZooKeeper rejected the cluster secret")
                 : new Loaded.Failed("ZooKeeper returned " + code);
     }
 
@@ -94,14 +95,16 @@ final class SegmentLoader {
         Code code = LogContext.code(rc);
         if (code == Code.NONODE) {
             return new Loaded.Broken(
-                    "log-behind-replica", "the log " + context.paths().log() + " does not exist in ZooKeeper");
+                    ReplicaFault.LOG_BEHIND_REPLICA,
+                    "the log " + context.paths().log() + " does not exist in ZooKeeper");
         }
         if (code != Code.OK) {
             return failure(code);
         }
         Optional<RootRecord> root = RootRecord.decode(data);
         if (root.isEmpty()) {
-            return new Loaded.Broken("bad-root", context.paths().root() + " does not contain a valid root record");
+            return new Loaded.Broken(
+                    ReplicaFault.BAD_ROOT, context.paths().root() + " does not contain a valid root record");
         }
         return new Loaded.Ready(root.get());
     }

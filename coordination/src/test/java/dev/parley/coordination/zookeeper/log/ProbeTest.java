@@ -3,6 +3,7 @@ package dev.parley.coordination.zookeeper.log;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import dev.parley.store.log.ReplicaFault;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
@@ -37,7 +38,7 @@ final class ProbeTest {
     void anEntryThatWasCreatedAndIsNotThereIsAHole() {
         Probe.Finding finding = decide(106, OPEN, OptionalLong.of(6), true, root(3, 105));
         assertEquals(
-                "entry-missing",
+                ReplicaFault.ENTRY_MISSING,
                 assertInstanceOf(Probe.Finding.Broken.class, finding).problem());
     }
 
@@ -52,7 +53,7 @@ final class ProbeTest {
     void aSegmentGoneAboveTheTrimPointIsBroken() {
         Probe.Finding finding = decide(106, SEALED, OptionalLong.empty(), false, root(9, 105));
         assertEquals(
-                "segment-missing",
+                ReplicaFault.SEGMENT_MISSING,
                 assertInstanceOf(Probe.Finding.Broken.class, finding).problem());
     }
 
@@ -68,7 +69,7 @@ final class ProbeTest {
     void aSealedSegmentShorterThanItsSuccessorSaysIsBroken() {
         Probe.Finding finding = decide(106, SEALED, OptionalLong.of(5), true, root(4, 0));
         assertEquals(
-                "segment-short",
+                ReplicaFault.SEGMENT_SHORT,
                 assertInstanceOf(Probe.Finding.Broken.class, finding).problem());
     }
 }

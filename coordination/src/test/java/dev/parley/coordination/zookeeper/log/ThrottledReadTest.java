@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.parley.store.log.LogEvent;
 import dev.parley.store.log.LogIndex;
+import dev.parley.store.log.ReplicaFault;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zookeeper.ZooDefs.OpCode;
@@ -66,7 +67,7 @@ final class ThrottledReadTest {
         server.throttle(request -> ScriptedServer.is(request, OpCode.getData, entry) && reads.incrementAndGet() == 2);
         assertInstanceOf(LogEvent.ReadFailed.class, writer.read(1));
         assertEquals(
-                "entry-missing",
+                ReplicaFault.ENTRY_MISSING,
                 assertInstanceOf(LogEvent.Broken.class, writer.read(1)).problem());
     }
 

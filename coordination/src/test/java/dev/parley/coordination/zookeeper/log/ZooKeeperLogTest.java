@@ -16,6 +16,7 @@ import dev.parley.coordination.zookeeper.server.EmbeddedZooKeeper;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.log.LogEvent;
 import dev.parley.store.log.LogIndex;
+import dev.parley.store.log.ReplicaFault;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -94,7 +95,7 @@ final class ZooKeeperLogTest {
             LogEvent.Entries before = assertInstanceOf(LogEvent.Entries.class, node.read(1));
             assertEquals(3, before.entries().size());
             LogEvent.Broken broken = assertInstanceOf(LogEvent.Broken.class, node.read(4));
-            assertEquals("entry-missing", broken.problem());
+            assertEquals(ReplicaFault.ENTRY_MISSING, broken.problem());
             assertTrue(broken.detail().contains("entry 4"), broken.detail());
         }
     }
@@ -111,7 +112,7 @@ final class ZooKeeperLogTest {
                                 .entries()
                                 .size());
                 assertEquals(
-                        "entry-missing",
+                        ReplicaFault.ENTRY_MISSING,
                         assertInstanceOf(LogEvent.Broken.class, other.read(10)).problem());
             }
         }
@@ -134,7 +135,7 @@ final class ZooKeeperLogTest {
                 try (ZooKeeperLog log =
                         ZooKeeperLog.open(connection, node.log().id(), CONFIG, Optional.empty(), seen::set)) {
                     await().atMost(LIMIT).until(() -> seen.get() instanceof LogEvent.Broken);
-                    assertEquals("no-access", ((LogEvent.Broken) seen.get()).problem());
+                    assertEquals(ReplicaFault.NO_ACCESS, ((LogEvent.Broken) seen.get()).problem());
                     assertEquals(log.id(), node.log().id());
                 }
             }
@@ -240,7 +241,9 @@ final class ZooKeeperLogTest {
         try (RecordedLog node = open(CONFIG)) {
             append(node, 1, 5);
             node.log().verify(last.index(), last.stamp() + (1L << 32));
-            assertEquals("log-behind-replica", node.await(LogEvent.Broken.class).problem());
+            assertEquals(
+                    ReplicaFault.LOG_BEHIND_REPLICA,
+                    node.await(LogEvent.Broken.class).problem());
         }
     }
 
@@ -251,7 +254,9 @@ final class ZooKeeperLogTest {
             server.close();
             Files.move(config.dataDir(), directory.resolve("wiped"));
             server = TestServers.start(config, true);
-            assertEquals("log-behind-replica", node.await(LogEvent.Broken.class).problem());
+            assertEquals(
+                    ReplicaFault.LOG_BEHIND_REPLICA,
+                    node.await(LogEvent.Broken.class).problem());
         }
     }
 
@@ -343,7 +348,9 @@ final class ZooKeeperLogTest {
         try (RecordedLog node = open(CONFIG)) {
             node.log().append(1, Bytes.wrap(new byte[node.log().entryBytesMax() + 1]));
             node.next(LogEvent.AppendRefused.class);
-            assertEquals("entry-too-large", node.next(LogEvent.Broken.class).problem());
+            assertEquals(
+                    ReplicaFault.ENTRY_TOO_LARGE,
+                    node.next(LogEvent.Broken.class).problem());
             append(node, 1, 1);
         }
     }

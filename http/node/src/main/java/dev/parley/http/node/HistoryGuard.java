@@ -19,6 +19,7 @@ import dev.parley.http.node.history.StrangerRule;
 import dev.parley.http.node.history.StrangerRule.Stranger;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.http.node.runtime.StartTask;
+import dev.parley.store.log.ReplicaFault;
 import dev.parley.store.replica.LocalReplica;
 import dev.parley.store.storage.StateStore;
 import java.time.Duration;
@@ -43,7 +44,6 @@ import org.slf4j.LoggerFactory;
 final class HistoryGuard implements InternalApi.HistoryExchange, QuorumGate.Host {
 
     private static final Logger LOG = LoggerFactory.getLogger(HistoryGuard.class);
-    private static final String PROBLEM = "history-conflict";
     private static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
 
@@ -125,7 +125,7 @@ final class HistoryGuard implements InternalApi.HistoryExchange, QuorumGate.Host
 
     /** Stops the replica too when the node stops serving, even if the node already has. */
     void protect(LocalReplica replica) {
-        var unused = stopped.thenAccept(detail -> replica.stopServing(PROBLEM, detail));
+        var unused = stopped.thenAccept(detail -> replica.stopServing(ReplicaFault.HISTORY_CONFLICT, detail));
     }
 
     /** @throws StartFailure if a former member has appeared while this recovered node was waiting for an external ZooKeeper */
@@ -153,7 +153,8 @@ final class HistoryGuard implements InternalApi.HistoryExchange, QuorumGate.Host
         Objection objection = found.get();
         switch (objection.cause()) {
             case REPLACED, FOREIGN_LOG -> throw new StartFailure(explain(objection));
-            case UNDECIDED -> runtime.replica().suspend(PROBLEM + ": " + explain(objection), parts.store());
+            case UNDECIDED ->
+                runtime.replica().suspend(ReplicaFault.HISTORY_CONFLICT + ": " + explain(objection), parts.store());
             case RIVAL_RECOVERY, SUPERSEDED, CONTRADICTED -> stop(objection);
         }
         return stopped.isDone();
@@ -244,7 +245,7 @@ final class HistoryGuard implements InternalApi.HistoryExchange, QuorumGate.Host
             LOG.atError()
                     .addKeyValue("reason", detail)
                     .log("this node has stopped serving requests, and its data is preserved; run parley doctor");
-            runtime.replica().stop(PROBLEM + ": " + detail, parts.store());
+            runtime.replica().stop(ReplicaFault.HISTORY_CONFLICT + ": " + detail, parts.store());
             stopped.complete(detail);
             parts.server().close();
             // The witness may be no member in this node's history, and a restart must not end the conflict.

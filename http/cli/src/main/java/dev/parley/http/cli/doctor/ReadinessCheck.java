@@ -1,6 +1,8 @@
 package dev.parley.http.cli.doctor;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.store.log.ReplicaFault;
+import java.util.stream.Stream;
 
 /** Explains why a node is not ready. The most specific cause comes first, because a broken node may have lost its quorum as well. */
 final class ReadinessCheck {
@@ -88,15 +90,19 @@ final class ReadinessCheck {
 
     private static String remedyFor(String problem, boolean mayRiskData) {
         // A running node appends a detail to the code.
-        return switch (problem.split(":", 2)[0]) {
-            case "log-behind-replica" ->
+        ReplicaFault fault = Stream.of(ReplicaFault.values())
+                .filter(known -> known.toString().equals(problem.split(":", 2)[0]))
+                .findFirst()
+                .orElse(ReplicaFault.INTERNAL_ERROR);
+        return switch (fault) {
+            case LOG_BEHIND_REPLICA ->
                 "ZooKeeper does not have the log that belongs to this node's tables. First check zookeeper.connect. "
                         + REJOIN + (mayRiskData ? " Otherwise restore ZooKeeper's data, or " + RECOVER : "");
-            case "entry-of-newer-format" -> "start the version of Parley that the other nodes run";
-            case "no-access" ->
+            case ENTRY_OF_NEWER_FORMAT -> "start the version of Parley that the other nodes run";
+            case NO_ACCESS ->
                 "this node's secret differs from the one that protects the cluster's data in ZooKeeper;"
                         + " pass the correct secret with --secret-file";
-            case "entry-damaged", "segment-missing", "bad-root", "bad-name" ->
+            case ENTRY_DAMAGED, SEGMENT_MISSING, BAD_ROOT, BAD_NAME ->
                 "the log in ZooKeeper is damaged. " + REJOIN
                         + (mayRiskData
                                 ? " Otherwise " + RECOVER
