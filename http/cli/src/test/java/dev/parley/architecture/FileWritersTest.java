@@ -37,6 +37,7 @@ final class FileWritersTest {
             "java\\.lang\\.System\\.(out|err)",
             "java\\.lang\\.Throwable\\.printStackTrace",
             "org\\.apache\\.zookeeper\\.server\\.PurgeTxnLog\\..*",
+            "dev\\.parley\\.store\\.storage\\.DurableDirectories\\.rename.*",
             "dev\\.parley\\.store\\.disk\\.DiskCalls\\.(call|write|sync)"));
 
     private static JavaClasses node;

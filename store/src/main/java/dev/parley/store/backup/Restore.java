@@ -17,7 +17,6 @@ import dev.parley.store.view.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -105,8 +104,7 @@ public record Restore(UUID store, UUID log, RevisionFloor floor, boolean isCopy)
 
     private static void move(Path from, Path to) throws IOException {
         DurableDirectories.create(Objects.requireNonNull(to.toAbsolutePath().getParent()));
-        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-        DurableDirectories.forceNameOf(to);
+        DurableDirectories.rename(from, to);
     }
 
     private Summary summary(MapView state, long chatMessages) {

@@ -24,7 +24,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -150,9 +149,7 @@ public final class ChatHistory implements AutoCloseable {
             maintainTables(0);
         });
         try {
-            Files.move(
-                    damagedTables.resolve(UNSALVAGED), damagedTables.resolve(SALVAGED), StandardCopyOption.ATOMIC_MOVE);
-            DurableDirectories.force(damagedTables);
+            DurableDirectories.rename(damagedTables.resolve(UNSALVAGED), damagedTables.resolve(SALVAGED));
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /**
@@ -26,6 +27,16 @@ public final class DurableDirectories {
         }
         Files.createDirectories(absolute);
         forceNameOf(absolute);
+    }
+
+    /** Renames atomically, replacing a file of the new name, and returns when that name would survive a loss of power. */
+    public static void rename(Path from, Path to) throws IOException {
+        forceNameOf(renameWithoutSync(from, to));
+    }
+
+    /** Renames atomically and returns {@code to}. A loss of power can undo the rename until the caller forces the directory. */
+    public static Path renameWithoutSync(Path from, Path to) throws IOException {
+        return Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** Returns when the name of the file or directory, or that it is gone, would survive a loss of power. */

@@ -2,6 +2,7 @@ package dev.parley.store.table;
 
 import dev.parley.store.disk.DiskMonitor;
 import dev.parley.store.proof.HistoryChain;
+import dev.parley.store.storage.DurableDirectories;
 import dev.parley.store.storage.StateStore;
 import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StoreFailure;
@@ -14,7 +15,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.List;
@@ -125,7 +125,7 @@ public final class IncomingTables {
             try (FileChannel out = FileChannel.open(part, StandardOpenOption.WRITE)) {
                 DiskMonitor.callsAt(directory).sync(() -> out.force(true));
             }
-            Files.move(part, whole(file), StandardCopyOption.ATOMIC_MOVE);
+            DurableDirectories.renameWithoutSync(part, whole(file));
             return true;
         } catch (IOException e) {
             throw new StoreFailure("cannot use " + part, e);

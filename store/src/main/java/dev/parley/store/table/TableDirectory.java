@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -115,8 +114,7 @@ final class TableDirectory {
 
     private void move(Path from, Path to) {
         try {
-            Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-            DurableDirectories.forceNameOf(path);
+            DurableDirectories.rename(from, to);
         } catch (IOException e) {
             throw new StoreFailure("cannot rename " + from + " to " + to, e);
         }

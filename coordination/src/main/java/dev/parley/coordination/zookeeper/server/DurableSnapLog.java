@@ -2,13 +2,13 @@ package dev.parley.coordination.zookeeper.server;
 
 import dev.parley.store.disk.DiskCalls;
 import dev.parley.store.disk.DiskMonitor;
+import dev.parley.store.storage.DurableDirectories;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
@@ -174,7 +174,7 @@ class DurableSnapLog extends FileTxnSnapLog implements Closeable {
                 requireSpace();
                 snapshots.serialize(tree, sessions, unfinished.toFile(), false);
                 disk.force(unfinished);
-                Files.move(unfinished, snapshot, StandardCopyOption.ATOMIC_MOVE);
+                DurableDirectories.renameWithoutSync(unfinished, snapshot);
                 disk.forceDirectory(directory);
                 SnapshotPurger.purge(directory);
                 return snapshot.toFile();

@@ -231,7 +231,7 @@ final class ZooKeeperDirectory {
     Path setAside(String why) {
         try {
             Path aside = firstFree(number -> data.resolveSibling(data.getFileName() + "." + why + "-" + number));
-            Files.move(data, aside, StandardCopyOption.ATOMIC_MOVE);
+            DurableDirectories.renameWithoutSync(data, aside);
             disk.forceDirectory(root);
             return aside;
         } catch (IOException failure) {
@@ -263,7 +263,7 @@ final class ZooKeeperDirectory {
 
     /** Gives a file a name that ZooKeeper does not read, and returns it. */
     private static Path hide(Path file, String why) throws IOException {
-        return Files.move(file, hidden(file, why), StandardCopyOption.ATOMIC_MOVE);
+        return DurableDirectories.renameWithoutSync(file, hidden(file, why));
     }
 
     /** ZooKeeper reads every file whose name begins with that of a log or snapshot, whatever follows. */

@@ -15,7 +15,6 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
@@ -194,8 +193,7 @@ public final class BackupWriter implements AutoCloseable {
                 position.revision(),
                 contents.takenAtMillis(),
                 Files.size(download().path()));
-        Files.move(download().path(), path.resolve(full.name()), StandardCopyOption.ATOMIC_MOVE);
-        DurableDirectories.force(path);
+        DurableDirectories.rename(download().path(), path.resolve(full.name()));
         commit(catalog.with(log, full));
         return full;
     }

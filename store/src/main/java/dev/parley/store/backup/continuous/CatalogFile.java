@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -57,8 +56,7 @@ final class CatalogFile {
         Path partial = directory.resolve(PARTIAL);
         PrivateFiles.create(partial);
         Files.writeString(partial, body + lastLine(body), StandardOpenOption.WRITE, StandardOpenOption.DSYNC);
-        Files.move(partial, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
-        DurableDirectories.force(directory);
+        DurableDirectories.rename(partial, directory.resolve(NAME));
     }
 
     /** @throws BackupRefusal if the catalog is missing or damaged */

@@ -12,7 +12,6 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
@@ -112,11 +111,7 @@ public final class FileDisk implements Disk {
     @Override
     public void rename(String from, String to) {
         try {
-            calls.write(() -> Files.move(
-                    directory.resolve(from),
-                    directory.resolve(to),
-                    StandardCopyOption.ATOMIC_MOVE,
-                    StandardCopyOption.REPLACE_EXISTING));
+            calls.write(() -> DurableDirectories.renameWithoutSync(directory.resolve(from), directory.resolve(to)));
         } catch (IOException e) {
             throw failure("rename", from, e);
         }

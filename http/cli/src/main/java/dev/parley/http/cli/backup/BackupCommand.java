@@ -17,12 +17,11 @@ import dev.parley.store.backup.ArchiveKey;
 import dev.parley.store.backup.continuous.BackupRefusal;
 import dev.parley.store.backup.continuous.BackupWriter;
 import dev.parley.store.chat.ChatExtent;
+import dev.parley.store.storage.DurableDirectories;
 import dev.parley.store.storage.PrivateFiles;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -133,7 +132,7 @@ public final class BackupCommand extends AskingCommand {
                 progress.reading("verifying", Files.size(partial));
                 ChatExtent chat =
                         BackupDownload.complete(new ArchiveFile(partial, key)).chat();
-                keep(partial, out);
+                DurableDirectories.rename(partial, out);
                 progress.end();
                 tell(headers.firstValue("Parley-Revision").orElse("0"), chat, out);
             } finally {
@@ -149,13 +148,6 @@ public final class BackupCommand extends AskingCommand {
             return keyFile.key();
         } catch (StartFailure unusable) {
             throw new CommandFailure(ExitCode.USAGE, unusable.getMessage());
-        }
-    }
-
-    private void keep(Path partial, Path out) throws IOException {
-        Files.move(partial, out, StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel directory = FileChannel.open(out.toAbsolutePath().getParent())) {
-            directory.force(true);
         }
     }
 

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeUrl;
 import dev.parley.store.backup.continuous.BackupCatalog;
+import dev.parley.store.storage.DurableDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.List;
 
@@ -29,6 +29,6 @@ final class BackupStatusFile {
         });
         problems.forEach(status.putArray("problems")::add);
         Path partial = Files.writeString(directory.resolve("status.json.partial"), status + "\n");
-        Files.move(partial, directory.resolve("status.json"), StandardCopyOption.ATOMIC_MOVE);
+        DurableDirectories.renameWithoutSync(partial, directory.resolve("status.json"));
     }
 }

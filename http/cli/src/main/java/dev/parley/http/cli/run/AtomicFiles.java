@@ -1,11 +1,11 @@
 package dev.parley.http.cli.run;
 
+import dev.parley.store.storage.DurableDirectories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
@@ -44,7 +44,7 @@ final class AtomicFiles {
     static void replace(Path target, String content) throws IOException {
         Path file = writeBeside(target, content);
         try {
-            Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
+            DurableDirectories.renameWithoutSync(file, target);
         } finally {
             Files.deleteIfExists(file);
         }

@@ -12,7 +12,6 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
 import java.util.List;
@@ -272,7 +271,7 @@ public final class NodeIdentity {
                     channel.write(ByteBuffer.wrap(content));
                     channel.force(true);
                 }
-                Files.move(aside, file, StandardCopyOption.ATOMIC_MOVE);
+                DurableDirectories.renameWithoutSync(aside, file);
             });
             DurableDirectories.forceNameOf(file);
         } catch (IOException failure) {

@@ -19,7 +19,6 @@ import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Base64;
 import java.util.Iterator;
@@ -248,8 +247,7 @@ public final class EtcdCommands {
                     try (FileChannel written = FileChannel.open(partial, StandardOpenOption.WRITE)) {
                         written.force(true);
                     }
-                    Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
-                    DurableDirectories.forceNameOf(file);
+                    DurableDirectories.rename(partial, file);
                 } finally {
                     Files.deleteIfExists(partial);
                 }

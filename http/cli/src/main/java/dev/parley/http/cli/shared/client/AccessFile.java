@@ -7,11 +7,11 @@ import dev.parley.http.cli.shared.terminal.OwnerOnlyFile;
 import dev.parley.http.node.config.ConfigException;
 import dev.parley.http.node.config.TextFile;
 import dev.parley.http.oidc.Jwt;
+import dev.parley.store.storage.DurableDirectories;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Map;
 
 /** A token in a file, as the header that carries it: {@code curl -H @orders.access} takes it as it is. Only its owner can read it. */
@@ -42,7 +42,7 @@ public final class AccessFile {
 
     public static void replace(Path file, Path next) {
         try {
-            Files.move(next, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+            DurableDirectories.renameWithoutSync(next, file);
         } catch (IOException failure) {
             throw new CommandFailure(ExitCode.FAILED, FileFailure.sentence(failure));
         }
