@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.StandardOutput;
 import dev.parley.http.cli.shared.terminal.StreamKind;
 import dev.parley.http.cli.shared.terminal.Terminal;
+import dev.parley.http.message.Percent;
 import dev.parley.store.command.EntryCodec;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -226,7 +226,7 @@ final class CommandTreeTest {
 
     @Test
     void keysAreEscapedSoThatNothingOnTheWayChangesThem() {
-        assertEquals("a/%2E%2E/b%20%2B%25%C3%A9", Endpoint.encode("a/../b +%é"));
+        assertEquals("a/%2E%2E/b%20%2B%25%C3%A9", Percent.encode("a/../b +%é"));
     }
 
     private int run(String... arguments) {

@@ -16,6 +16,7 @@ import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.StandardOutput;
 import dev.parley.http.cli.shared.terminal.StreamKind;
 import dev.parley.http.cli.shared.terminal.Terminal;
+import dev.parley.http.message.Percent;
 import dev.parley.http.server.LocalNode;
 import dev.parley.store.command.LeaseCommand;
 import java.io.ByteArrayInputStream;
@@ -77,7 +78,7 @@ final class TypedCommandTest {
         assertEquals(ExitCode.OK, run("kv", "put", "k", name), said());
         assertEquals(name, node.get("/v1/kv/k"));
         assertEquals(ExitCode.OK, run("kv", "put", name, "1"), said());
-        assertEquals("1", node.get("/v1/kv/" + Endpoint.encode(name)));
+        assertEquals("1", node.get("/v1/kv/" + Percent.encode(name)));
     }
 
     @Test

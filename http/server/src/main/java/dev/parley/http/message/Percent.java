@@ -2,12 +2,14 @@ package dev.parley.http.message;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Percent-encoding. Decodes to bytes, because a key need not be text. */
 public final class Percent {
     private static final int NO_DIGIT = -1;
+    private static final HexFormat HEX = HexFormat.of().withUpperCase();
     private static final Pattern DOT_SEGMENT = Pattern.compile("(^|/)\\.\\.?(/|$)");
 
     private Percent() {}
@@ -54,21 +56,30 @@ public final class Percent {
      * resolve before they send it.
      */
     public static String encodePath(byte[] bytes) {
-        String path = encode(bytes);
+        String path = encode(bytes, "-._~!$&'()*+,;=:@/");
         return DOT_SEGMENT.matcher(path).find() ? path.replace("/", "%2F") : path;
     }
 
-    private static String encode(byte[] bytes) {
-        StringBuilder path = new StringBuilder(bytes.length + 16);
+    /** Escapes every byte that could mean something else in a path or a query, but keeps the slashes of a key. */
+    public static String encode(String text) {
+        return encode(text.getBytes(StandardCharsets.UTF_8), "-_~/");
+    }
+
+    /** Escapes slashes too, so that a node reports a malformed name instead of an unknown path. */
+    public static String encodeName(String name) {
+        return encode(name.getBytes(StandardCharsets.UTF_8), "-_~");
+    }
+
+    /** Escapes everything except ASCII's letters and digits, and the characters in {@code kept}. */
+    public static String encode(byte[] bytes, String kept) {
+        StringBuilder text = new StringBuilder(bytes.length + 16);
         for (byte unit : bytes) {
-            if (unit > 0 && (Character.isLetterOrDigit(unit) || "-._~!$&'()*+,;=:@/".indexOf(unit) >= 0)) {
-                path.append((char) unit);
+            if (unit > 0 && (Character.isLetterOrDigit(unit) || kept.indexOf(unit) >= 0)) {
+                text.append((char) unit);
             } else {
-                path.append('%')
-                        .append(Character.toUpperCase(Character.forDigit(unit >> 4 & 15, 16)))
-                        .append(Character.toUpperCase(Character.forDigit(unit & 15, 16)));
+                HEX.toHexDigits(text.append('%'), unit);
             }
         }
-        return path.toString();
+        return text.toString();
     }
 }

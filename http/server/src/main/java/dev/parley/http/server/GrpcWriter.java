@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import dev.parley.http.etcd.EtcdFailure;
 import dev.parley.http.etcd.StreamedReply;
 import dev.parley.http.etcd.UnaryReply;
+import dev.parley.http.message.Percent;
 import dev.parley.http.message.Request.ClientGone;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -350,15 +351,8 @@ final class GrpcWriter {
         }
     }
 
+    /** The protocol keeps all printable ASCII in a message, except the percent sign. */
     private static String percentEncoded(String text) {
-        StringBuilder encoded = new StringBuilder(text.length());
-        for (byte unit : text.getBytes(StandardCharsets.UTF_8)) {
-            if (unit >= ' ' && unit <= '~' && unit != '%') {
-                encoded.append((char) unit);
-            } else {
-                encoded.append(String.format("%%%02X", unit & 0xFF));
-            }
-        }
-        return encoded.toString();
+        return Percent.encode(text.getBytes(StandardCharsets.UTF_8), " !\"#$&'()*+,-./:;<=>?@[\\]^_`{|}~");
     }
 }

@@ -11,6 +11,7 @@ import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.VerdictCommand;
+import dev.parley.http.message.Percent;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -70,13 +71,13 @@ public final class AccessCommands {
             if (!roles.isEmpty() || binding.isEmpty()) {
                 roles.forEach(body.putArray("roles")::add);
             }
-            return put("/v1/access/users/" + Endpoint.encodeName(name), body);
+            return put("/v1/access/users/" + Percent.encodeName(name), body);
         }
 
         protected final NodeAnswer putRole(String name, List<String> permissions) {
             ObjectNode body = Endpoint.JSON.createObjectNode();
             permissions.forEach(body.putArray("permissions")::add);
-            return put("/v1/access/roles/" + Endpoint.encodeName(name), body);
+            return put("/v1/access/roles/" + Percent.encodeName(name), body);
         }
 
         /** Makes a token and writes it where only its owner can read it. @param user empty: whoever asks */
@@ -190,7 +191,7 @@ public final class AccessCommands {
         public void decide() {
             String asked = String.join(" ", permission);
             NodeAnswer answer =
-                    get("/v1/access/check?user=" + Endpoint.encode(user) + "&permission=" + Endpoint.encode(asked));
+                    get("/v1/access/check?user=" + Percent.encode(user) + "&permission=" + Percent.encode(asked));
             JsonNode said = answer.json();
             StringBuilder roles = new StringBuilder();
             said.path("roles")

@@ -12,6 +12,7 @@ import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FileFailure;
 import dev.parley.http.cli.shared.terminal.OneLine;
 import dev.parley.http.cli.shared.terminal.Terminal;
+import dev.parley.http.message.Percent;
 import dev.parley.http.node.config.ConfigException;
 import dev.parley.http.node.config.TextFile;
 import java.io.IOException;
@@ -139,7 +140,7 @@ public final class IssuerCommands {
 
         @Override
         public void run() {
-            String path = PATH + "/" + Endpoint.encodeName(name);
+            String path = PATH + "/" + Percent.encodeName(name);
             put(path, body());
             tell("issuer", name, "issuer " + name);
             try {

@@ -10,6 +10,7 @@ import dev.parley.http.cli.shared.client.SavedLogins;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.Terminal;
+import dev.parley.http.message.Percent;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -96,7 +97,7 @@ public final class LoginCommand extends AskingCommand {
 
     private JsonNode signIn(String issuer, String consoleUrl) {
         JsonNode begun = post(
-                        "/v1/access/sign-in/" + Endpoint.encodeName(issuer),
+                        "/v1/access/sign-in/" + Percent.encodeName(issuer),
                         Endpoint.JSON
                                 .createObjectNode()
                                 .put("console_url", consoleUrl)

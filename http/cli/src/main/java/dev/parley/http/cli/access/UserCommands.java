@@ -11,6 +11,7 @@ import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.message.Percent;
 import dev.parley.http.node.config.ConfigSources;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.Setting;
@@ -171,7 +172,7 @@ public final class UserCommands {
 
         @Override
         public void run() {
-            String url = "/v1/access/" + what + "/" + Endpoint.encodeName(name);
+            String url = "/v1/access/" + what + "/" + Percent.encodeName(name);
             NodeAnswer answer = ask("DELETE", url, new byte[0], Map.of("Prefer", "return=representation"));
             JsonNode consequences = Endpoint.readJson(answer.body()).path("consequences");
             ObjectNode result = Endpoint.JSON.createObjectNode().put("removed", name);
@@ -258,15 +259,15 @@ public final class UserCommands {
                 throw usageError("specify either a token's id or --user");
             }
             if (hasArgument(0)) {
-                delete("/v1/access/tokens/" + Endpoint.encodeName(id));
+                delete("/v1/access/tokens/" + Percent.encodeName(id));
                 tell("removed", id, "removed " + id);
                 return;
             }
             if (hasOption("--except") && except.isEmpty()) {
                 throw usageError("--except must not be empty; omit it to revoke every token");
             }
-            long count = delete("/v1/access/tokens?user=" + Endpoint.encode(user)
-                            + (except.isEmpty() ? "" : "&except=" + Endpoint.encode(except)))
+            long count = delete("/v1/access/tokens?user=" + Percent.encode(user)
+                            + (except.isEmpty() ? "" : "&except=" + Percent.encode(except)))
                     .headers()
                     .firstValueAsLong("Parley-Deleted")
                     .orElse(0);

@@ -5,9 +5,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.access.ApplicationRole;
 import dev.parley.http.cli.access.RestartSemaphore;
-import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.message.Percent;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Permission;
 import dev.parley.store.access.PermissionText;
@@ -218,10 +218,10 @@ final class AppAccess {
     }
 
     private static String roleUrl(String role) {
-        return "/v1/access/roles/" + Endpoint.encodeName(role);
+        return "/v1/access/roles/" + Percent.encodeName(role);
     }
 
     private static String userUrl(String user) {
-        return "/v1/access/users/" + Endpoint.encodeName(user);
+        return "/v1/access/users/" + Percent.encodeName(user);
     }
 }

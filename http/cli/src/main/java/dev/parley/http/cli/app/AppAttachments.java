@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Maps;
 import dev.parley.http.cli.config.files.JsonValues;
-import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.message.Percent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -80,6 +80,6 @@ record AppAttachments(
     }
 
     private static String protectionUrl(String prefix) {
-        return "/v1/config-protections?prefix=" + Endpoint.encode(prefix);
+        return "/v1/config-protections?prefix=" + Percent.encode(prefix);
     }
 }

@@ -7,11 +7,11 @@ import dev.parley.http.cli.access.AccessCommands;
 import dev.parley.http.cli.access.ApplicationRole;
 import dev.parley.http.cli.access.ClaimOptions;
 import dev.parley.http.cli.shared.client.AccessFile;
-import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.client.ProfileOption;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.message.Percent;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -145,8 +145,8 @@ public final class NewAppCommand extends AccessCommands.Asking {
                                 + other.application().orElseThrow() + "; choose another name");
             }
         }
-        JsonNode roles = readIfAllowed("/v1/access/users/" + Endpoint.encode(role.user()))
-                .path("roles");
+        JsonNode roles =
+                readIfAllowed("/v1/access/users/" + Percent.encode(role.user())).path("roles");
         if (!roles.isEmpty() && roles.valueStream().map(JsonNode::asText).noneMatch(role.name()::equals)) {
             throw new CommandFailure(
                     ExitCode.FAILED,

@@ -5,6 +5,7 @@ import dev.parley.http.cli.config.release.ChangePlan;
 import dev.parley.http.cli.config.release.HistoryCursor;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.message.Percent;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -108,7 +109,7 @@ final class RenameAppCommand extends WholeAppCommand {
                 .valueStream()
                 .filter(user -> user.has("subject"))
                 .filter(user -> changed.contains(
-                        users + "/" + Endpoint.encodeName(user.path("name").asText())))
+                        users + "/" + Percent.encodeName(user.path("name").asText())))
                 .map(user -> user.path("issuer").asText())
                 .distinct()
                 .forEach(issuer -> warn("people who sign in through " + issuer + " lose the roles of " + newName

@@ -7,12 +7,12 @@ import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.config.files.PrefixSchemas;
 import dev.parley.http.cli.config.release.ChangePlan;
 import dev.parley.http.cli.config.release.PlannedCommand;
-import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.client.OwnPermissions;
 import dev.parley.http.cli.shared.output.Fields;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.message.Percent;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,7 +76,7 @@ abstract class WholeAppCommand extends PlannedCommand {
             if (!page.path("more").asBoolean()) {
                 return Optional.empty();
             }
-            after = "&after=" + Endpoint.encode(page.path("next").asText());
+            after = "&after=" + Percent.encode(page.path("next").asText());
         }
     }
 

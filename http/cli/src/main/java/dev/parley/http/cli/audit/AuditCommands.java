@@ -18,6 +18,7 @@ import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FileFailure;
 import dev.parley.http.cli.shared.terminal.StreamKind;
 import dev.parley.http.cli.shared.terminal.VerdictCommand;
+import dev.parley.http.message.Percent;
 import dev.parley.http.message.Times;
 import dev.parley.store.backup.LedgerSnapshot;
 import dev.parley.store.data.Malformed;
@@ -176,7 +177,7 @@ public final class AuditCommands {
         }
 
         private void asked(String node, Consumer<Told> visitor) {
-            String path = "/v1/ledgers/" + Ledgers.AUDIT_ROOTS + "/entries?limit=1000&key=" + Endpoint.encode(node);
+            String path = "/v1/ledgers/" + Ledgers.AUDIT_ROOTS + "/entries?limit=1000&key=" + Percent.encode(node);
             JsonNode page = get(path).json();
             while (true) {
                 for (JsonNode item : page.path("items")) {

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.audit.AuditText;
 import dev.parley.http.audit.LegacySentences;
 import dev.parley.http.cli.shared.client.AskingCommand;
-import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.message.Durations;
+import dev.parley.http.message.Percent;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -123,10 +123,10 @@ final class AuditSearchCommand extends AskingCommand {
     /** Returns the newest entries first, with at least one more certain match than the limit if the log has them. */
     private List<JsonNode> search(String node, Instant start) {
         List<JsonNode> found = new ArrayList<>();
-        String path = "/v1/members/" + Endpoint.encodeName(node) + "/audit?limit="
+        String path = "/v1/members/" + Percent.encodeName(node) + "/audit?limit="
                 + Math.clamp(limit + 1L, PAGE_ENTRIES_MIN, PAGE_ENTRIES_MAX)
-                + (text.isEmpty() ? "" : "&text=" + Endpoint.encode(text))
-                + (user.isEmpty() ? "" : "&user=" + Endpoint.encode(user))
+                + (text.isEmpty() ? "" : "&text=" + Percent.encode(text))
+                + (user.isEmpty() ? "" : "&user=" + Percent.encode(user))
                 + (refused ? "&refused=true" : "");
         int possible = 0;
         long damaged = 0;

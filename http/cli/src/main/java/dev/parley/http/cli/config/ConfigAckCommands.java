@@ -7,6 +7,7 @@ import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.terminal.FreeText;
 import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.message.Percent;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -32,8 +33,8 @@ final class ConfigAckCommands {
 
         @Override
         public void run() {
-            String path = "/v1/config-acks?limit=1000&prefix=" + Endpoint.encode(prefix)
-                    + (client.isEmpty() ? "" : "&client=" + Endpoint.encode(client));
+            String path = "/v1/config-acks?limit=1000&prefix=" + Percent.encode(prefix)
+                    + (client.isEmpty() ? "" : "&client=" + Percent.encode(client));
             Listing acks = Listing.table(List::line, "client", "prefix", "path", "revision", "status", "at", "reason");
             String after = "";
             while (true) {
@@ -42,7 +43,7 @@ final class ConfigAckCommands {
                 if (!page.path("more").asBoolean()) {
                     return;
                 }
-                after = "&after=" + Endpoint.encode(page.path("next").asText());
+                after = "&after=" + Percent.encode(page.path("next").asText());
             }
         }
 

@@ -9,10 +9,10 @@ import dev.parley.http.cli.config.release.PromoteCommand;
 import dev.parley.http.cli.config.release.RollbackCommand;
 import dev.parley.http.cli.config.release.UndoCommand;
 import dev.parley.http.cli.shared.client.AskingCommand;
-import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.request.ReadableListing;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
+import dev.parley.http.message.Percent;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -88,7 +88,7 @@ public final class ConfigCommands {
         @Override
         public void run() {
             requireCount("--count", count);
-            String target = "/v1/config-watch?prefix=" + Endpoint.encode(prefix) + seenBy.query();
+            String target = "/v1/config-watch?prefix=" + Percent.encode(prefix) + seenBy.query();
             try {
                 watch(target);
             } catch (CommandFailure refusal) {

@@ -12,6 +12,7 @@ import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.Confirmation;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FreeText;
+import dev.parley.http.message.Percent;
 import dev.parley.store.data.LayerPath;
 import java.util.List;
 import java.util.Map;
@@ -63,8 +64,8 @@ public final class ConfigDeleteCommand extends AskingCommand {
         ObjectNode release = Endpoint.JSON.createObjectNode();
         release.putArray("changes").addObject().put("path", path).put("delete", true);
         confirm(release);
-        String query = comment.isEmpty() ? "" : "?comment=" + Endpoint.encode(comment);
-        long deleted = Long.parseLong(change.send("/v1/config/" + Endpoint.encode(path) + query, this::delete)
+        String query = comment.isEmpty() ? "" : "?comment=" + Percent.encode(comment);
+        long deleted = Long.parseLong(change.send("/v1/config/" + Percent.encode(path) + query, this::delete)
                 .header("Parley-Deleted")
                 .orElse("0"));
         if (deleted == 0) {
@@ -166,6 +167,6 @@ public final class ConfigDeleteCommand extends AskingCommand {
     }
 
     private NodeAnswer read(String prefix) {
-        return get("/v1/config?prefix=" + Endpoint.encode(prefix));
+        return get("/v1/config?prefix=" + Percent.encode(prefix));
     }
 }

@@ -10,6 +10,7 @@ import dev.parley.http.cli.shared.client.ProfileOption;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.request.ReadableListing;
 import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.message.Percent;
 import java.util.Set;
 import java.util.TreeSet;
 import picocli.CommandLine.Command;
@@ -83,7 +84,7 @@ public final class ConfigDiffCommand extends AskingCommand {
 
     private String target(String side) {
         return application.isEmpty()
-                ? "/v1/config?relative=true&prefix=" + Endpoint.encode(side)
+                ? "/v1/config?relative=true&prefix=" + Percent.encode(side)
                 : ProfileOption.target(application, side, "flat");
     }
 

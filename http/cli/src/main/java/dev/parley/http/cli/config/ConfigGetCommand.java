@@ -9,6 +9,7 @@ import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.client.ProfileOption;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.message.Percent;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -103,7 +104,7 @@ public final class ConfigGetCommand extends AskingCommand {
                         && profiles.profiles().isEmpty()
                         && seenBy.query().isEmpty(),
                 "--secret takes the full path of one entry, such as orders/prod/db/password, without --app, --profile, --as, --relative or --client");
-        String query = query() + (pointer.isEmpty() ? "" : "&pointer=" + Endpoint.encode(pointer));
+        String query = query() + (pointer.isEmpty() ? "" : "&pointer=" + Percent.encode(pointer));
         JsonNode value;
         try {
             value = OpenedSecrets.open(this, path, query.replaceFirst("&", "?"));
@@ -141,7 +142,7 @@ public final class ConfigGetCommand extends AskingCommand {
 
     private NodeAnswer readEntry() {
         try {
-            return get("/v1/config/" + Endpoint.encode(path) + query().replaceFirst("&", "?"));
+            return get("/v1/config/" + Percent.encode(path) + query().replaceFirst("&", "?"));
         } catch (CommandFailure failure) {
             if (failure.status() != 404) {
                 throw failure;
@@ -165,7 +166,7 @@ public final class ConfigGetCommand extends AskingCommand {
     }
 
     private NodeAnswer readPrefix(String as, String prefix) {
-        return get("/v1/config?as=" + Endpoint.encode(as) + "&prefix=" + Endpoint.encode(prefix)
+        return get("/v1/config?as=" + Percent.encode(as) + "&prefix=" + Percent.encode(prefix)
                 + (relative ? "&relative=true" : "") + query());
     }
 }

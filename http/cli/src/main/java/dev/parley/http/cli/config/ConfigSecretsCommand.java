@@ -13,6 +13,7 @@ import dev.parley.http.cli.shared.request.ReadableListing;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FreeText;
+import dev.parley.http.message.Percent;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.LayerPath;
 import java.util.ArrayList;
@@ -96,7 +97,7 @@ public final class ConfigSecretsCommand extends AskingCommand {
 
     /** The node's listing, with a state for each entry and credential. */
     private JsonNode secrets() {
-        String target = "/v1/config-secrets?prefix=" + Endpoint.encode(prefix);
+        String target = "/v1/config-secrets?prefix=" + Percent.encode(prefix);
         // After resealing only a part of the secrets, the user could remove a key that is still needed.
         NodeAnswer answer = reseals ? get(target) : ReadableListing.request(form, target, this::get);
         answer.header("Parley-Filtered").ifPresent(filtered -> note(ReadableListing.PARTIAL));
@@ -140,9 +141,9 @@ public final class ConfigSecretsCommand extends AskingCommand {
             try {
                 ask(
                         "POST",
-                        collection + Endpoint.encodeName(credential.path("name").asText()) + ":reseal",
+                        collection + Percent.encodeName(credential.path("name").asText()) + ":reseal",
                         new byte[0],
-                        Map.of("Parley-Comment", Endpoint.encode(comment)));
+                        Map.of("Parley-Comment", Percent.encode(comment)));
             } catch (CommandFailure failure) {
                 String line = credential.path("path").asText() + ": " + failure.getMessage();
                 if (credential.path("keys").isEmpty()) {
@@ -193,7 +194,7 @@ public final class ConfigSecretsCommand extends AskingCommand {
             throw new CommandFailure(ExitCode.USAGE, "--review and --stage require --reseal");
         }
         ObjectNode release = Endpoint.JSON.createObjectNode();
-        long revision = Long.parseLong(get("/v1/config-secrets?prefix=" + Endpoint.encode(prefix))
+        long revision = Long.parseLong(get("/v1/config-secrets?prefix=" + Percent.encode(prefix))
                 .header("Parley-Revision")
                 .orElse("0"));
         ArrayNode unchanged =
@@ -262,8 +263,8 @@ public final class ConfigSecretsCommand extends AskingCommand {
         Map<String, String> headers = new HashMap<>(JSON);
         headers.put("If-Match", "\"" + secret.path("mod_revision") + "\"");
         change.send(
-                "/v1/config/" + Endpoint.encode(secret.path("path").asText()) + UNANIMOUS + "&comment="
-                        + Endpoint.encode(comment),
+                "/v1/config/" + Percent.encode(secret.path("path").asText()) + UNANIMOUS + "&comment="
+                        + Percent.encode(comment),
                 url -> ask("PUT", url, value.unsafeArray(), headers));
     }
 }

@@ -3,7 +3,6 @@ package dev.parley.http.cli.config;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
-import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.client.UnsealOption;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
@@ -11,6 +10,7 @@ import dev.parley.http.cli.shared.terminal.Confirmation;
 import dev.parley.http.cli.shared.terminal.FreeText;
 import dev.parley.http.cli.shared.terminal.OneLine;
 import dev.parley.http.cli.shared.terminal.StreamKind;
+import dev.parley.http.message.Percent;
 import dev.parley.store.data.LayerPath;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -127,15 +127,15 @@ public final class ConfigSetCommand extends AskingCommand {
     }
 
     private NodeAnswer put(byte[] value, Map<String, String> headers) {
-        String query = "?quorum=" + Endpoint.encode(quorum) + "&applied=" + Endpoint.encode(applied)
-                + (comment.isEmpty() ? "" : "&comment=" + Endpoint.encode(comment));
-        return send("PUT", "/v1/config/" + Endpoint.encode(path) + query, value, headers);
+        String query = "?quorum=" + Percent.encode(quorum) + "&applied=" + Percent.encode(applied)
+                + (comment.isEmpty() ? "" : "&comment=" + Percent.encode(comment));
+        return send("PUT", "/v1/config/" + Percent.encode(path) + query, value, headers);
     }
 
     private NodeAnswer release(EntryChange entry, Map<String, String> headers) {
         byte[] body = change.body(entry.release(), comment).toString().getBytes(StandardCharsets.UTF_8);
-        String query = "?quorum=" + Endpoint.encode(quorum)
-                + (change.isDeferred() ? "" : "&applied=" + Endpoint.encode(applied));
+        String query = "?quorum=" + Percent.encode(quorum)
+                + (change.isDeferred() ? "" : "&applied=" + Percent.encode(applied));
         return send("POST", change.url() + query, body, headers);
     }
 

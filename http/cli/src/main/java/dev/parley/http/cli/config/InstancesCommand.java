@@ -3,10 +3,10 @@ package dev.parley.http.cli.config;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.shared.client.AskingCommand;
-import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.message.Percent;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -94,8 +94,8 @@ public final class InstancesCommand extends AskingCommand {
     }
 
     private void read(String selected) {
-        String target = "/v1/config-instances/" + Endpoint.encodeName(application) + "?limit=1000"
-                + (selected.isEmpty() ? "" : "&profiles=" + Endpoint.encode(selected));
+        String target = "/v1/config-instances/" + Percent.encodeName(application) + "?limit=1000"
+                + (selected.isEmpty() ? "" : "&profiles=" + Percent.encode(selected));
         JsonNode page = get(target).json();
         while (true) {
             page.path("items")
@@ -105,7 +105,7 @@ public final class InstancesCommand extends AskingCommand {
             if (!page.path("more").asBoolean()) {
                 return;
             }
-            page = get(target + "&after=" + Endpoint.encode(page.path("next").asText()))
+            page = get(target + "&after=" + Percent.encode(page.path("next").asText()))
                     .json();
         }
     }

@@ -14,6 +14,7 @@ import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.Confirmation;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FreeText;
+import dev.parley.http.message.Percent;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -40,7 +41,7 @@ public final class ReviewCommands {
     }
 
     private static String path(String id) {
-        return REVIEWS + "/" + Endpoint.encodeName(id);
+        return REVIEWS + "/" + Percent.encodeName(id);
     }
 
     /** People often give a command for roll-outs the id of the review that started the roll-out. */
@@ -168,7 +169,7 @@ public final class ReviewCommands {
 
         @Override
         public void run() {
-            String query = comment.isEmpty() ? "" : "?comment=" + Endpoint.encode(comment);
+            String query = comment.isEmpty() ? "" : "?comment=" + Percent.encode(comment);
             NodeAnswer review = post(path(id) + ":reject" + query);
             print(review, ReviewText.status(review.json()));
         }

@@ -6,7 +6,6 @@ import dev.parley.http.cli.config.protection.ReviewText;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
 import dev.parley.http.cli.shared.client.EmergencyOption;
-import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.FailureMessages;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.client.RolloutStates;
@@ -19,6 +18,7 @@ import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.Confirmation;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FreeText;
+import dev.parley.http.message.Percent;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -179,7 +179,7 @@ final class RolloutCommands {
 
         @Override
         public void run() {
-            NodeAnswer answer = askAbout(this, id, () -> get(URL + "/" + Endpoint.encodeName(id) + "?limit=1000"));
+            NodeAnswer answer = askAbout(this, id, () -> get(URL + "/" + Percent.encodeName(id) + "?limit=1000"));
             StringBuilder text = new StringBuilder(line(answer.json(), true));
             JsonNode state = answer.json().path("state");
             if (RolloutStates.isReverted(state)) {
@@ -246,7 +246,7 @@ final class RolloutCommands {
             long began = System.nanoTime();
             while (true) {
                 try {
-                    NodeAnswer answer = get(URL + "/" + Endpoint.encodeName(id));
+                    NodeAnswer answer = get(URL + "/" + Percent.encodeName(id));
                     if (!answer.json().has("state")) {
                         throw new CommandFailure(
                                 ExitCode.FAILED,
@@ -293,9 +293,8 @@ final class RolloutCommands {
 
         @Override
         public void run() {
-            String query = comment.isEmpty() ? "" : "?comment=" + Endpoint.encode(comment);
-            NodeAnswer answer =
-                    askAbout(this, id, () -> send(URL + "/" + Endpoint.encodeName(id) + ":" + wish + query));
+            String query = comment.isEmpty() ? "" : "?comment=" + Percent.encode(comment);
+            NodeAnswer answer = askAbout(this, id, () -> send(URL + "/" + Percent.encodeName(id) + ":" + wish + query));
             print(answer, line(answer.json(), true));
             advice(answer.json()).forEach(this::note);
         }

@@ -14,6 +14,7 @@ import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.Terminal;
+import dev.parley.http.message.Percent;
 import dev.parley.store.data.Bytes;
 import java.util.Map;
 import java.util.Optional;
@@ -67,7 +68,7 @@ final class Sealing {
 
     /** The entries of a layer by their relative paths. */
     static JsonNode entries(AskingCommand command, String layer) {
-        return command.get("/v1/config?relative=true&prefix=" + Endpoint.encode(layer))
+        return command.get("/v1/config?relative=true&prefix=" + Percent.encode(layer))
                 .json();
     }
 

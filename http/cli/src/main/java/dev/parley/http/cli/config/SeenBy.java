@@ -1,7 +1,7 @@
 package dev.parley.http.cli.config;
 
-import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.message.Percent;
 import picocli.CommandLine.Option;
 
 /** The option that selects which client's view of a roll-out a command shows. */
@@ -15,6 +15,6 @@ public final class SeenBy {
     String client = "";
 
     public String query() {
-        return client.isEmpty() ? "" : "&client=" + Endpoint.encode(client);
+        return client.isEmpty() ? "" : "&client=" + Percent.encode(client);
     }
 }

@@ -1,8 +1,8 @@
 package dev.parley.http.cli.doctor;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.output.Fields;
+import dev.parley.http.message.Percent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -34,8 +34,7 @@ final class ProcessCheck {
             if (!page.path("more").asBoolean()) {
                 break;
             }
-            page = ask.apply(
-                    path + "&after=" + Endpoint.encode(page.path("next").asText()));
+            page = ask.apply(path + "&after=" + Percent.encode(page.path("next").asText()));
         }
         int count = findings.size();
         if (count > NAMED_MAX) {

@@ -3,8 +3,8 @@ package dev.parley.http.cli.doctor;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.appconfig.ApplicationSchema;
 import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.output.Fields;
+import dev.parley.http.message.Percent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +81,7 @@ public final class ProtectionGapCheck {
                         instance.path("profiles").asText(),
                         "the instance " + Fields.cell(instance.path("client")) + " of " + application + " reads");
             }
-            after = "&after=" + Endpoint.encode(page.path("next").asText());
+            after = "&after=" + Percent.encode(page.path("next").asText());
         } while (page.path("more").asBoolean());
         return page.path("unreachable").isEmpty();
     }

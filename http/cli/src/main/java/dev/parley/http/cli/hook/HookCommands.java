@@ -10,6 +10,7 @@ import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.message.Percent;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;
@@ -33,7 +34,7 @@ public final class HookCommands {
     }
 
     private static String target(String id) {
-        return "/v1/hooks/" + Endpoint.encodeName(id);
+        return "/v1/hooks/" + Percent.encodeName(id);
     }
 
     @Command(

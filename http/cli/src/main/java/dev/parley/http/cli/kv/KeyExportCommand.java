@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.request.PagedListing;
+import dev.parley.http.message.Percent;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import picocli.CommandLine.Command;
@@ -39,7 +40,7 @@ public final class KeyExportCommand extends AskingCommand {
 
     @Override
     public void run() {
-        String query = (prefix.isEmpty() ? "" : "&prefix=" + Endpoint.encode(prefix))
+        String query = (prefix.isEmpty() ? "" : "&prefix=" + Percent.encode(prefix))
                 + (revision == 0 ? "" : "&revision=" + revision);
         PagedListing.read(this, "/v1/kv?limit=1000" + query, items -> {
             var lines = new StringBuilder();

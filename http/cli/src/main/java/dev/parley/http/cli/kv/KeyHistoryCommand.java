@@ -3,9 +3,9 @@ package dev.parley.http.cli.kv;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
-import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.output.ColumnListing;
 import dev.parley.http.cli.shared.output.Listing;
+import dev.parley.http.message.Percent;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -30,7 +30,7 @@ public final class KeyHistoryCommand extends AskingCommand {
         long left = limit;
         String before = "";
         do {
-            JsonNode page = get("/v1/history/" + Endpoint.encode(key) + "?limit=" + Math.min(left, PAGE_SIZE) + before)
+            JsonNode page = get("/v1/history/" + Percent.encode(key) + "?limit=" + Math.min(left, PAGE_SIZE) + before)
                     .json();
             if (!form.isJson()) {
                 page.path("items").forEach(KeyHistoryCommand::showBinaryValue);

@@ -16,6 +16,7 @@ import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.message.Percent;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -52,7 +53,7 @@ public final class KvCommands {
     }
 
     private static String path(String key) {
-        return "/v1/kv/" + Endpoint.encode(key);
+        return "/v1/kv/" + Percent.encode(key);
     }
 
     @Command(
@@ -100,7 +101,7 @@ public final class KvCommands {
 
         private void printPrefix(String query) {
             Listing table = ColumnListing.of("key", "mod_revision", "version", "value");
-            String range = key.isEmpty() ? "" : "&prefix=" + Endpoint.encode(key);
+            String range = key.isEmpty() ? "" : "&prefix=" + Percent.encode(key);
             PagedListing.read(this, "/v1/kv?limit=1000" + range + query, items -> {
                 if (form.isJson() || form.isTable()) {
                     print(items, table);
@@ -192,8 +193,8 @@ public final class KvCommands {
                 throw new CommandFailure(ExitCode.USAGE, "--keep-alive requires --ttl");
             }
             Duration life = keepAlive ? LeaseKeeper.duration("--ttl", ttl) : Duration.ZERO;
-            String query = (ttl.isEmpty() ? "" : "?ttl=" + Endpoint.encode(ttl))
-                    + (lease.isEmpty() ? "" : "?lease=" + Endpoint.encode(lease));
+            String query = (ttl.isEmpty() ? "" : "?ttl=" + Percent.encode(ttl))
+                    + (lease.isEmpty() ? "" : "?lease=" + Percent.encode(lease));
             byte[] body = content(1, value);
             if (keepAlive) {
                 new ServiceRegistration(endpoint, terminal, key, body, life)
@@ -227,7 +228,7 @@ public final class KvCommands {
                         ExitCode.USAGE, "the prefix must not be empty, because that would delete all keys");
             }
             String deleted = prefix
-                    ? delete("/v1/kv?prefix=" + Endpoint.encode(key))
+                    ? delete("/v1/kv?prefix=" + Percent.encode(key))
                             .json()
                             .path("deleted")
                             .asText()
@@ -270,9 +271,9 @@ public final class KvCommands {
 
         private JsonNode page(long size, String after) {
             String query = "?limit=" + size
-                    + (prefix.isEmpty() ? "" : "&prefix=" + Endpoint.encode(prefix))
+                    + (prefix.isEmpty() ? "" : "&prefix=" + Percent.encode(prefix))
                     + (form.isJson() || form.isTable() ? "" : "&keys_only=true")
-                    + (after.isEmpty() ? "" : "&after=" + Endpoint.encode(after));
+                    + (after.isEmpty() ? "" : "&after=" + Percent.encode(after));
             return get("/v1/kv" + query).json();
         }
     }
@@ -298,7 +299,7 @@ public final class KvCommands {
         public void run() {
             requireCount("--count", count);
             follow(
-                    "/v1/watch?" + (prefix ? "prefix=" : "key=") + Endpoint.encode(key),
+                    "/v1/watch?" + (prefix ? "prefix=" : "key=") + Percent.encode(key),
                     from,
                     count,
                     "mod_revision",

@@ -3,6 +3,7 @@ package dev.parley.http.cli.kv;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.PlainFlags;
 import dev.parley.http.cli.shared.terminal.Terminal;
+import dev.parley.http.message.Percent;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +32,7 @@ public final class PlainKvCommand {
             return Optional.empty();
         }
         var endpoint = Endpoint.at(urls.isEmpty() ? "" : urls.getFirst());
-        String path = "/v1/kv/" + Endpoint.encode(operands.get(1));
+        String path = "/v1/kv/" + Percent.encode(operands.get(1));
         if (operands.size() == 2 && operands.getFirst().equals("get")) {
             return Optional.of(
                     () -> terminal.printBytes(endpoint.get(terminal, path).body()));

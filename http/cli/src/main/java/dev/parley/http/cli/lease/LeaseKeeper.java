@@ -2,11 +2,11 @@ package dev.parley.http.cli.lease;
 
 import dev.parley.client.failover.LeaseRenewer;
 import dev.parley.client.failover.RequestFailure;
-import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.FailureMessages;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.Terminal;
+import dev.parley.http.message.Percent;
 import dev.parley.http.node.config.Units;
 import java.time.Duration;
 
@@ -26,7 +26,7 @@ public final class LeaseKeeper {
     }
 
     static String path(String id) {
-        return "/v1/leases/" + Endpoint.encodeName(id);
+        return "/v1/leases/" + Percent.encodeName(id);
     }
 
     /** Parses the value of a flag such as {@code --ttl} or {@code --wait}. */

@@ -9,6 +9,7 @@ import dev.parley.http.cli.shared.client.RetryRules;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.Terminal;
+import dev.parley.http.message.Percent;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -89,7 +90,7 @@ public final class ServiceRegistration {
         NodeAnswer history;
         try {
             history = untilServed(
-                    () -> endpoint.get(terminal, "/v1/history/" + Endpoint.encode(key) + "?keys_only&limit=2"));
+                    () -> endpoint.get(terminal, "/v1/history/" + Percent.encode(key) + "?keys_only&limit=2"));
         } catch (CommandFailure failure) {
             if (failure.status() == 403) {
                 return false; // The precondition of the next write still protects a replacement.
@@ -138,7 +139,7 @@ public final class ServiceRegistration {
 
     private NodeAnswer put(Map<String, String> headers) {
         return endpoint.ask(
-                terminal, "PUT", "/v1/kv/" + Endpoint.encode(key) + "?ttl=" + ttl.toMillis() + "ms", value, headers);
+                terminal, "PUT", "/v1/kv/" + Percent.encode(key) + "?ttl=" + ttl.toMillis() + "ms", value, headers);
     }
 
     private static NodeAnswer untilServed(Supplier<NodeAnswer> request) {

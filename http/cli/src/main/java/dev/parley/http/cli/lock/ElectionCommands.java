@@ -12,6 +12,7 @@ import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.message.Percent;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -35,7 +36,7 @@ public final class ElectionCommands {
     }
 
     private static String path(String name) {
-        return "/v1/elections/" + Endpoint.encodeName(name);
+        return "/v1/elections/" + Percent.encodeName(name);
     }
 
     @Command(

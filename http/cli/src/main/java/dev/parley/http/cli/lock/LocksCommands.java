@@ -9,6 +9,7 @@ import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.request.PagedListing;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.message.Percent;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -99,7 +100,7 @@ public final class LocksCommands {
 
         @Override
         public void run() {
-            JsonNode lock = get(kind.path() + "/" + Endpoint.encodeName(name)).json();
+            JsonNode lock = get(kind.path() + "/" + Percent.encodeName(name)).json();
             print(form.isJson() ? List.of(lock) : rows(lock), clients());
         }
     }
@@ -159,7 +160,7 @@ public final class LocksCommands {
 
         @Override
         public void run() {
-            delete(kind.path() + "/" + Endpoint.encodeName(name) + "/holders/" + token);
+            delete(kind.path() + "/" + Percent.encodeName(name) + "/holders/" + token);
             print(Endpoint.JSON.createObjectNode().put("released", name).put("token", token), "released " + name);
         }
     }

@@ -5,6 +5,7 @@ import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.message.Percent;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -27,7 +28,7 @@ public final class DrainCommand extends AskingCommand {
                     ExitCode.USAGE,
                     "\"self\" is ambiguous with several endpoints; specify the node's id, or a single" + " --endpoint");
         }
-        post("/v1/members/" + Endpoint.encodeName(id) + ":drain");
+        post("/v1/members/" + Percent.encodeName(id) + ":drain");
         print(Endpoint.JSON.createObjectNode().put("draining", id), "draining " + id);
     }
 }

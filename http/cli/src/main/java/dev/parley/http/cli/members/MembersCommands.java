@@ -5,6 +5,7 @@ import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
+import dev.parley.http.message.Percent;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -58,7 +59,7 @@ public final class MembersCommands {
 
         @Override
         public void run() {
-            post("/v1/members/" + Endpoint.encodeName(id) + ":promote?" + TIMEOUT);
+            post("/v1/members/" + Percent.encodeName(id) + ":promote?" + TIMEOUT);
             print(Endpoint.JSON.createObjectNode().put("promoted", id), "promoted " + id);
         }
     }
@@ -70,7 +71,7 @@ public final class MembersCommands {
 
         @Override
         public void run() {
-            post("/v1/members/" + Endpoint.encodeName(id) + ":demote?" + TIMEOUT);
+            post("/v1/members/" + Percent.encodeName(id) + ":demote?" + TIMEOUT);
             print(Endpoint.JSON.createObjectNode().put("demoted", id), "demoted " + id);
         }
     }
@@ -87,8 +88,8 @@ public final class MembersCommands {
 
         @Override
         public void run() {
-            post("/v1/members/" + Endpoint.encodeName(former) + ":replace?" + TIMEOUT + "&by="
-                    + Endpoint.encode(successor));
+            post("/v1/members/" + Percent.encodeName(former) + ":replace?" + TIMEOUT + "&by="
+                    + Percent.encode(successor));
             print(
                     Endpoint.JSON.createObjectNode().put("demoted", former).put("promoted", successor),
                     "replaced " + former + " by " + successor);
@@ -106,7 +107,7 @@ public final class MembersCommands {
 
         @Override
         public void run() {
-            delete("/v1/members/" + Endpoint.encodeName(id) + "?" + TIMEOUT);
+            delete("/v1/members/" + Percent.encodeName(id) + "?" + TIMEOUT);
             print(Endpoint.JSON.createObjectNode().put("removed", id), "removed " + id);
         }
     }

@@ -8,6 +8,7 @@ import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.message.Percent;
 import dev.parley.store.data.Texts;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
@@ -75,7 +76,7 @@ public final class ProcessCommands {
                 print(reply, "items", processes);
                 JsonNode page = reply.json();
                 after = page.path("more").asBoolean()
-                        ? "&after=" + Endpoint.encode(page.path("next").asText())
+                        ? "&after=" + Percent.encode(page.path("next").asText())
                         : "";
             } while (!after.isEmpty());
         }
@@ -88,7 +89,7 @@ public final class ProcessCommands {
 
         @Override
         public void run() {
-            NodeAnswer reply = get(PROCESSES + Endpoint.encodeName(name));
+            NodeAnswer reply = get(PROCESSES + Percent.encodeName(name));
             print(reply, reply.json().toPrettyString());
         }
     }
@@ -181,7 +182,7 @@ public final class ProcessCommands {
         command.print(
                 command.ask(
                         "POST",
-                        PROCESSES + Endpoint.encodeName(name) + ":" + wish,
+                        PROCESSES + Percent.encodeName(name) + ":" + wish,
                         body.getBytes(StandardCharsets.UTF_8),
                         AskingCommand.JSON),
                 wish + " " + name);
@@ -197,7 +198,7 @@ public final class ProcessCommands {
 
         @Override
         public void run() {
-            delete(PROCESSES + Endpoint.encodeName(name));
+            delete(PROCESSES + Percent.encodeName(name));
             print(Endpoint.JSON.createObjectNode().put("removed", name), "removed " + name);
         }
     }

@@ -1,10 +1,10 @@
 package dev.parley.http.cli.process;
 
 import dev.parley.http.cli.shared.client.AskingCommand;
-import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.request.ServerSentEvents;
 import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.message.Percent;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -36,8 +36,8 @@ public final class ProcessLogsCommand extends AskingCommand {
 
     @Override
     public void run() {
-        String path = "/v1/processes/" + Endpoint.encodeName(name) + "/logs?lines=" + lines
-                + (node.isEmpty() ? "" : "&node=" + Endpoint.encode(node))
+        String path = "/v1/processes/" + Percent.encodeName(name) + "/logs?lines=" + lines
+                + (node.isEmpty() ? "" : "&node=" + Percent.encode(node))
                 + (follow ? "" : "&follow=false");
         Listing output = Listing.lines(line -> line.path("text").asText(), "at", "stream", "text");
         ServerSentEvents.read(endpoint, terminal, path, Long.MAX_VALUE, line -> print(List.of(line), output));

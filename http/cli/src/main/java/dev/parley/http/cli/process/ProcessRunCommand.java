@@ -2,11 +2,11 @@ package dev.parley.http.cli.process;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
-import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.output.Fields;
 import dev.parley.http.cli.shared.output.WaitNotice;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.message.Percent;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -29,7 +29,7 @@ final class ProcessRunCommand extends AskingCommand {
 
     @Override
     public void run() {
-        String path = ProcessCommands.PROCESSES + Endpoint.encodeName(name);
+        String path = ProcessCommands.PROCESSES + Percent.encodeName(name);
         if (!waits) {
             print(post(path + ":run"), "requested a run of " + name);
             return;

@@ -3,8 +3,8 @@ package dev.parley.http.cli.process;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
-import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.message.Percent;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -40,7 +40,7 @@ final class ProcessUpdateCommand extends AskingCommand {
         if (changedFields.isEmpty() && changedArguments.isEmpty()) {
             throw usageError("specify what to change with --arguments or --spec");
         }
-        String path = ProcessCommands.PROCESSES + Endpoint.encodeName(name);
+        String path = ProcessCommands.PROCESSES + Percent.encodeName(name);
         for (int attempt = 1; ; attempt++) {
             JsonNode process = get(path).json();
             ObjectNode body = merge(process.path("specification"), changedFields);

@@ -10,6 +10,7 @@ import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.OneLine;
 import dev.parley.http.cli.shared.terminal.VerdictCommand;
+import dev.parley.http.message.Percent;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.LeaseId;
 import dev.parley.store.data.Version;
@@ -48,7 +49,7 @@ public final class ProveCommand extends AskingCommand implements VerdictCommand 
     @Override
     public void decide() {
         String at = revision >= 0 ? "?revision=" + revision : "";
-        NodeAnswer answer = get("/v1/kv/" + Endpoint.encode(key) + at);
+        NodeAnswer answer = get("/v1/kv/" + Percent.encode(key) + at);
         Version.Live version = version(answer);
         JsonNode proof = get("/v1/proof?revision=" + version.modRevision()).json();
         Root root = ProofCheck.inclusion(key, version, proof);

@@ -7,6 +7,7 @@ import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.message.Percent;
 import dev.parley.http.node.config.Units;
 import java.util.Optional;
 import picocli.CommandLine;
@@ -51,7 +52,7 @@ public final class QuotaCommands {
             if (body.isEmpty()) {
                 throw usageError("specify --keys, --bytes or both");
             }
-            print(put("/v1/quotas/" + Endpoint.encode(prefix), body), "quota for " + prefix);
+            print(put("/v1/quotas/" + Percent.encode(prefix), body), "quota for " + prefix);
         }
 
         private long size() {
@@ -95,7 +96,7 @@ public final class QuotaCommands {
 
         @Override
         public void run() {
-            delete("/v1/quotas/" + Endpoint.encode(prefix));
+            delete("/v1/quotas/" + Percent.encode(prefix));
             print(Endpoint.JSON.createObjectNode().put("removed", prefix), "removed the quota for " + prefix);
         }
     }

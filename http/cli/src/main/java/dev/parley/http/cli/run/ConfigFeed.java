@@ -7,10 +7,10 @@ import dev.parley.client.failover.RequestTimeouts;
 import dev.parley.client.instance.InstanceSource;
 import dev.parley.client.instance.PollReply;
 import dev.parley.client.instance.PollRequest;
-import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.FailureMessages;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.message.Percent;
 import java.time.Duration;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -57,7 +57,7 @@ final class ConfigFeed implements InstanceSource<ProgramConfig> {
             return PollReply.<ProgramConfig>legacy("", Set.of()).with(readStable(timeout));
         }
         NodeAnswer answer = nodes.send(
-                request.to(stablePath() + "&client=" + Endpoint.encode(options.client())),
+                request.to(stablePath() + "&client=" + Percent.encode(options.client())),
                 RequestTimeouts.onePass(timeout).holding(request.hold()),
                 request::forRetry);
         PollReply<ProgramConfig> reply = PollReply.of(answer.headers());
@@ -81,8 +81,8 @@ final class ConfigFeed implements InstanceSource<ProgramConfig> {
 
     /** A client without a name is in no roll-out. */
     private String stablePath() {
-        return "/v1/config-apps/" + Endpoint.encodeName(options.application()) + "?as=layers&secrets=open&profiles="
-                + Endpoint.encode(String.join(",", options.profiles()));
+        return "/v1/config-apps/" + Percent.encodeName(options.application()) + "?as=layers&secrets=open&profiles="
+                + Percent.encode(String.join(",", options.profiles()));
     }
 
     @Override

@@ -2,11 +2,11 @@ package dev.parley.http.cli.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
-import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.output.ColumnListing;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.request.ServerSentEvents;
 import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.message.Percent;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
@@ -41,7 +41,7 @@ public final class EventsCommand extends AskingCommand {
         requireCount("--count", count);
         Listing listing = ColumnListing.of("at", "node", "name", "data");
         String path = "/v1/events?limit=" + PAGE_SIZE
-                + (category.isEmpty() ? "" : "&category=" + Endpoint.encode(category.toLowerCase(Locale.ROOT)));
+                + (category.isEmpty() ? "" : "&category=" + Percent.encode(category.toLowerCase(Locale.ROOT)));
         if (follow) {
             ServerSentEvents.read(endpoint, terminal, path, count, event -> print(List.of(event), listing));
             return;
@@ -54,7 +54,7 @@ public final class EventsCommand extends AskingCommand {
             events = page.path("events").valueStream().limit(left).toList();
             print(events, listing);
             left -= events.size();
-            after = "&after=" + Endpoint.encode(page.path("next").asText());
+            after = "&after=" + Percent.encode(page.path("next").asText());
         } while (events.size() == PAGE_SIZE);
     }
 }

@@ -6,11 +6,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
-import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.client.OwnPermissions;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.message.Percent;
 import dev.parley.store.view.ApplicationSchemas;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -130,7 +130,7 @@ abstract class FilesCommand extends AskingCommand {
     }
 
     private JsonNode readEntries(String prefix) {
-        NodeAnswer answer = get("/v1/config?prefix=" + Endpoint.encode(prefix)
+        NodeAnswer answer = get("/v1/config?prefix=" + Percent.encode(prefix)
                 + revision.map(first -> "&revision=" + first).orElse(""));
         revision = revision.or(() -> Optional.of(answer.revision()));
         return answer.json();

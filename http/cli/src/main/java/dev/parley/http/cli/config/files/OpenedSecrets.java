@@ -9,8 +9,8 @@ import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.PropertyNames;
 import dev.parley.http.cli.shared.client.AskingCommand;
-import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.message.Percent;
 import dev.parley.store.data.LayerPath;
 import java.util.HashMap;
 import java.util.Map;
@@ -50,7 +50,7 @@ public final class OpenedSecrets {
     /** Reads an entry with its secrets opened. @param query encoded, with its question mark */
     public static JsonNode open(AskingCommand command, String path, String query) {
         try {
-            return command.get("/v1/config-secrets/" + Endpoint.encodeName(path) + query)
+            return command.get("/v1/config-secrets/" + Percent.encodeName(path) + query)
                     .json();
         } catch (CommandFailure failure) {
             throw failure.status() == 404 && !failure.type().equals("no-such-path")

@@ -2,10 +2,10 @@ package dev.parley.http.cli.config.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
-import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.message.Percent;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,7 +30,7 @@ public final class PrefixSchemas {
     }
 
     public static String url(String prefix) {
-        return "/v1/config-schemas/" + Endpoint.encode(prefix);
+        return "/v1/config-schemas/" + Percent.encode(prefix);
     }
 
     /** Whether a node refused a review because it, or another node, is too old for the field {@code schemas}. */

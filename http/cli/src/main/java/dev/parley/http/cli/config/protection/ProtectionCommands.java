@@ -12,6 +12,7 @@ import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.FreeText;
 import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.message.Percent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -177,7 +178,7 @@ public final class ProtectionCommands {
 
         @Override
         public void run() {
-            String query = scope.query() + (comment.isEmpty() ? "" : "&comment=" + Endpoint.encode(comment));
+            String query = scope.query() + (comment.isEmpty() ? "" : "&comment=" + Percent.encode(comment));
             ask("PUT", FREEZES + query, new byte[0], Map.of());
             printWithWarnings("froze " + scope.text());
         }

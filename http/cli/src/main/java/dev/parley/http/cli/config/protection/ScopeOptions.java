@@ -10,6 +10,7 @@ import dev.parley.http.cli.shared.output.Fields;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.message.Percent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,8 +39,8 @@ final class ScopeOptions {
         if (profiles.isEmpty() == prefix.isEmpty()) {
             throw new CommandFailure(ExitCode.USAGE, "specify either --profile or --prefix");
         }
-        return prefix.map(text -> "?prefix=" + Endpoint.encode(text))
-                .orElseGet(() -> "?profiles=" + Endpoint.encode(String.join(",", profiles)));
+        return prefix.map(text -> "?prefix=" + Percent.encode(text))
+                .orElseGet(() -> "?profiles=" + Percent.encode(String.join(",", profiles)));
     }
 
     ObjectNode json() {
@@ -86,7 +87,7 @@ final class ScopeOptions {
     }
 
     private static List<String> prefixWarnings(AskingCommand command, String prefix) {
-        if (command.get("/v1/config?prefix=" + Endpoint.encode(prefix)).json().isEmpty()) {
+        if (command.get("/v1/config?prefix=" + Percent.encode(prefix)).json().isEmpty()) {
             return List.of("no entry has this prefix yet; check its spelling");
         }
         String layer = prefix.endsWith("/") ? prefix : prefix + "/";

@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.config.protection.ReviewText;
 import dev.parley.http.cli.shared.client.AskingCommand;
-import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.RolloutStates;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.request.ReadableListing;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.message.Percent;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,7 +112,7 @@ public final class ConfigHistoryCommand extends AskingCommand {
     }
 
     private HistoryCursor open(String selected) {
-        String scope = "prefix=" + Endpoint.encode(selected);
+        String scope = "prefix=" + Percent.encode(selected);
         boolean isInherited = application.isPresent()
                 && (selected.startsWith(LayerNames.SHARED + "/") || selected.endsWith("/" + LayerNames.BASE + "/"));
         // A user who may read nothing of what the application inherits still gets the application's own history.

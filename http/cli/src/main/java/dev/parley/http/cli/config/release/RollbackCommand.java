@@ -6,6 +6,7 @@ import dev.parley.http.cli.config.files.PlanEffect;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.message.Percent;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -80,7 +81,7 @@ public final class RollbackCommand extends RevertingCommand {
         for (RolloutInRange rollout : within) {
             try {
                 String reason = comment.isEmpty() ? plan.defaultComment() : comment;
-                post("/v1/config-rollouts/" + rollout.id() + ":abort?comment=" + Endpoint.encode(reason));
+                post("/v1/config-rollouts/" + rollout.id() + ":abort?comment=" + Percent.encode(reason));
                 note("aborted " + rollout.title()
                         + (change.isReview() ? " at once, because an abort needs no review" : ""));
             } catch (CommandFailure failure) {
@@ -107,7 +108,7 @@ public final class RollbackCommand extends RevertingCommand {
     }
 
     private long revisionAtTime() {
-        HistoryCursor history = HistoryCursor.open(this, scope() + "=" + Endpoint.encode(path));
+        HistoryCursor history = HistoryCursor.open(this, scope() + "=" + Percent.encode(path));
         Instant time = history.resolve(point, "the second argument must be a revision,");
         if (history.revision() == 0) {
             throw new CommandFailure(

@@ -1,6 +1,7 @@
 package dev.parley.http.cli.shared.client;
 
 import dev.parley.http.cli.shared.terminal.FreeText;
+import dev.parley.http.message.Percent;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -70,7 +71,7 @@ public final class CommentOption {
             return headers;
         }
         Map<String, String> all = new HashMap<>(headers);
-        all.put("Parley-Comment", Endpoint.encode(comment));
+        all.put("Parley-Comment", Percent.encode(comment));
         return all;
     }
 }

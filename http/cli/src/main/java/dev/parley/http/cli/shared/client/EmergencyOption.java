@@ -2,6 +2,7 @@ package dev.parley.http.cli.shared.client;
 
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.FreeText;
+import dev.parley.http.message.Percent;
 import java.util.function.Function;
 import picocli.CommandLine.Option;
 
@@ -33,7 +34,7 @@ public final class EmergencyOption {
     }
 
     String addTo(String url) {
-        return isGiven() ? url + (url.contains("?") ? "&" : "?") + "emergency=" + Endpoint.encode(reason) : url;
+        return isGiven() ? url + (url.contains("?") ? "&" : "?") + "emergency=" + Percent.encode(reason) : url;
     }
 
     public static CommandFailure explained(CommandFailure failure) {

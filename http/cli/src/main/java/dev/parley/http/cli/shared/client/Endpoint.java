@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.http.HttpHeaders;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -333,22 +332,5 @@ public final class Endpoint implements SharedJson {
         } catch (IOException noJson) {
             return MissingNode.getInstance();
         }
-    }
-
-    /** Every byte that could mean something else in a URL is escaped; slashes of a key stay. */
-    public static String encode(String text) {
-        var out = new StringBuilder();
-        for (byte unit : text.getBytes(StandardCharsets.UTF_8)) {
-            char c = (char) (unit & 0xff);
-            boolean plain =
-                    c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || "-_~/".indexOf(c) >= 0;
-            out.append(plain ? String.valueOf(c) : String.format("%%%02X", (int) c));
-        }
-        return out.toString();
-    }
-
-    /** Like {@link #encode}, but slashes are escaped too. The node then reports a malformed name instead of an unknown path. */
-    public static String encodeName(String name) {
-        return encode(name).replace("/", "%2F");
     }
 }

@@ -3,6 +3,7 @@ package dev.parley.http.cli.shared.client;
 import dev.parley.client.failover.Failover;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.message.Percent;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -86,7 +87,7 @@ final class GitHubTokenRequest {
         String bearer = environment.getOrDefault(TokenLookup.GITHUB_BEARER, "").strip();
         try {
             return HttpRequest.newBuilder(URI.create(
-                            url + (url.contains("?") ? "&" : "?") + "audience=" + Endpoint.encodeName(audience)))
+                            url + (url.contains("?") ? "&" : "?") + "audience=" + Percent.encodeName(audience)))
                     .header("Accept", "application/json")
                     .header("Authorization", "Bearer " + bearer);
         } catch (IllegalArgumentException malformed) {

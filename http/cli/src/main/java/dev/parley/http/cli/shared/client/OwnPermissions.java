@@ -2,6 +2,7 @@ package dev.parley.http.cli.shared.client;
 
 import com.google.common.base.Suppliers;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.message.Percent;
 import java.util.function.Supplier;
 
 /** Asks what the user may do before an optional request, whose refusal would be a false alarm in the audit log. */
@@ -28,7 +29,7 @@ public final class OwnPermissions {
     /** @param permission such as {@code read config orders/*} */
     public boolean include(String permission) {
         return !areEnforced.get()
-                || command.get("/v1/access/check?permission=" + Endpoint.encode(permission))
+                || command.get("/v1/access/check?permission=" + Percent.encode(permission))
                         .json()
                         .path("allowed")
                         .asBoolean();

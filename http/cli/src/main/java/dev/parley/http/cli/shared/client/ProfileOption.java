@@ -1,6 +1,7 @@
 package dev.parley.http.cli.shared.client;
 
 import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.message.Percent;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
@@ -25,7 +26,7 @@ public final class ProfileOption {
     }
 
     public static String target(String application, String profiles, String form) {
-        return "/v1/config-apps/" + Endpoint.encodeName(application) + "?as=" + Endpoint.encode(form)
-                + (profiles.isEmpty() ? "" : "&profiles=" + Endpoint.encode(profiles));
+        return "/v1/config-apps/" + Percent.encodeName(application) + "?as=" + Percent.encode(form)
+                + (profiles.isEmpty() ? "" : "&profiles=" + Percent.encode(profiles));
     }
 }

@@ -1,6 +1,7 @@
 package dev.parley.http.cli.shared.client;
 
 import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.message.Percent;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
@@ -23,6 +24,6 @@ public final class UntriedOption {
     public String addTo(String url) {
         return names.isEmpty()
                 ? url
-                : url + (url.contains("?") ? "&" : "?") + "untried=" + Endpoint.encode(String.join(" ", names));
+                : url + (url.contains("?") ? "&" : "?") + "untried=" + Percent.encode(String.join(" ", names));
     }
 }

@@ -2,7 +2,7 @@ package dev.parley.http.cli.shared.request;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
-import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.message.Percent;
 import java.util.function.Consumer;
 
 /** Reads a listing page by page, so that only one page is in memory at a time. */
@@ -19,7 +19,7 @@ public final class PagedListing {
         items.accept(page.path("items"));
         while (page.path("more").asBoolean()) {
             page = command.get(
-                            path + "&after=" + Endpoint.encode(page.path("next").asText()))
+                            path + "&after=" + Percent.encode(page.path("next").asText()))
                     .json();
             items.accept(page.path("items"));
         }

@@ -5,6 +5,7 @@ import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.output.OutputForm;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.Terminal;
+import dev.parley.http.message.Percent;
 import java.util.function.Function;
 
 /** Requests the part of a configuration listing that the user may read. JSON output is either complete or refused. */
@@ -19,7 +20,7 @@ public final class ReadableListing {
      */
     public static NodeAnswer get(
             Endpoint endpoint, Terminal terminal, OutputForm form, String target, String prefix, String items) {
-        String unfiltered = target + "&prefix=" + Endpoint.encode(prefix);
+        String unfiltered = target + "&prefix=" + Percent.encode(prefix);
         NodeAnswer answer = request(form, unfiltered, url -> endpoint.get(terminal, url));
         if (answer.header("Parley-Filtered").isPresent()) {
             if (!prefix.isEmpty() && answer.json().at(items).isEmpty()) {

@@ -2,6 +2,7 @@ package dev.parley.http.cli.shared.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.parley.http.message.Percent;
 import java.net.MalformedURLException;
 import org.junit.jupiter.api.Test;
 
@@ -16,6 +17,6 @@ class ForeignNamesTest {
 
     @Test
     void aNameWithASlashStaysOnePathSegment() {
-        assertEquals("jobs%2Fnightly", Endpoint.encodeName("jobs/nightly"));
+        assertEquals("jobs%2Fnightly", Percent.encodeName("jobs/nightly"));
     }
 }
