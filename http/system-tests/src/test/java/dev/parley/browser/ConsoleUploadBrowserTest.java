@@ -20,6 +20,7 @@ import dev.parley.http.cli.config.files.ConfigFile;
 import dev.parley.http.cli.config.files.FileLayer;
 import dev.parley.http.cli.config.files.FileLayers;
 import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.SharedJson;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.StandardOutput;
 import dev.parley.http.cli.shared.terminal.StreamKind;
@@ -513,7 +514,7 @@ final class ConsoleUploadBrowserTest {
     }
 
     private static Map<String, String> entries(String json) {
-        JsonNode object = Endpoint.readJson(json.getBytes(UTF_8));
+        JsonNode object = SharedJson.read(json.getBytes(UTF_8));
         return object.propertyStream().collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue()
                 .toString()));
     }

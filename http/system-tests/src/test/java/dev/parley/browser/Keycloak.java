@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.parley.fixture.ParleyProcess;
 import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.SharedJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -69,7 +70,7 @@ final class Keycloak implements AutoCloseable {
                 issuerUrl() + "/protocol/openid-connect/token",
                 "-upipeline:pipeline",
                 "-dgrant_type=client_credentials");
-        return Endpoint.readJson(response.getBytes(StandardCharsets.UTF_8))
+        return SharedJson.read(response.getBytes(StandardCharsets.UTF_8))
                 .path("access_token")
                 .asText();
     }

@@ -7,9 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.parley.http.TestPorts;
 import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.cli.shared.client.AskingCommand;
-import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.FailureMessages;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.client.NodeRequest;
+import dev.parley.http.cli.shared.client.NodeUrl;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.manual.ManualSetup;
 import java.nio.charset.StandardCharsets;
@@ -39,12 +40,12 @@ final class EventsAndLogsCommandsTest {
             // A heartbeat has output only when its writes are refused.
             byte[] guard = "{\"prefix\":\"beat\"}".getBytes(StandardCharsets.UTF_8);
             new NodeRequest(
-                            Endpoint.nodes("node", "127.0.0.1:" + port),
+                            NodeUrl.parseList("node", "127.0.0.1:" + port),
                             "PUT",
                             "/v1/locks/a/guards/a",
                             guard,
                             AskingCommand.JSON)
-                    .send(NodeAnswer::read, Endpoint::refused);
+                    .send(NodeAnswer::read, FailureMessages::refused);
             run("process start beat heartbeat --arguments {\"key\":\"beat\"}").output();
             await().atMost(CommandRun.TIMEOUT)
                     .until(() -> run("process logs beat").output().contains("was refused"));

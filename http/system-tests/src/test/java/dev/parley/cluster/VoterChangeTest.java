@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.fixture.KvClient;
 import dev.parley.fixture.ParleyProcess;
 import dev.parley.fixture.TestCluster;
-import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.SharedJson;
 import dev.parley.http.node.config.Ports;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -254,7 +254,7 @@ final class VoterChangeTest {
 
     private JsonNode json(int node, String path) {
         KvClient.Answer answer = client.get(cluster.port(node), path);
-        return Endpoint.readJson((answer.status() == 200 ? answer.body() : "{}").getBytes(StandardCharsets.UTF_8));
+        return SharedJson.read((answer.status() == 200 ? answer.body() : "{}").getBytes(StandardCharsets.UTF_8));
     }
 
     // -- nodes ------------------------------------------------------------------------------------------------------

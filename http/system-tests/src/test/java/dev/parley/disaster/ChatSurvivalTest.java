@@ -10,6 +10,7 @@ import dev.parley.fixture.TestCluster;
 import dev.parley.http.cli.fixture.BusyMachine;
 import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.SharedJson;
 import dev.parley.store.backup.OfflineTables;
 import dev.parley.store.chat.OwnedHistory;
 import java.io.IOException;
@@ -150,7 +151,7 @@ final class ChatSurvivalTest {
 
     private long countAt(int node) {
         String rooms = client.get(cluster.port(node), "/v1/chat/rooms").body();
-        return Endpoint.readJson(rooms.getBytes(StandardCharsets.UTF_8)).findValues("messages").stream()
+        return SharedJson.read(rooms.getBytes(StandardCharsets.UTF_8)).findValues("messages").stream()
                 .mapToLong(JsonNode::asLong)
                 .sum();
     }
@@ -180,7 +181,7 @@ final class ChatSurvivalTest {
         do {
             var answer = client.get(cluster.port(node), messagesOf(room) + "?limit=1000" + before);
             assertEquals(200, answer.status(), answer::body);
-            page = Endpoint.readJson(answer.body().getBytes(StandardCharsets.UTF_8));
+            page = SharedJson.read(answer.body().getBytes(StandardCharsets.UTF_8));
             texts.addAll(page.findValuesAsText("text"));
             before = "&before=" + page.at("/messages/0/id").asText();
         } while (page.path("more").asBoolean());

@@ -11,7 +11,9 @@ import dev.parley.fixture.TestCluster;
 import dev.parley.http.cli.Main;
 import dev.parley.http.cli.cert.SecureNodes;
 import dev.parley.http.cli.shared.client.AccessFile;
+import dev.parley.http.cli.shared.client.DefaultTls;
 import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.SharedJson;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.StandardOutput;
 import dev.parley.http.cli.shared.terminal.StreamKind;
@@ -177,7 +179,7 @@ final class ContinuousBackupTest {
         environment.put("PARLEY_CA_FILE", secure.authority().toString());
         // Java keeps the socket factory of the first HTTPS connection, which another test may have made.
         HttpsURLConnection.setDefaultSSLSocketFactory(
-                Endpoint.trusted(environment).getSocketFactory());
+                DefaultTls.load(environment).getSocketFactory());
 
         String anonymous = run(ExitCode.FAILED, "backup", "--follow", path("backup"));
         assertTrue(anonymous.contains("token"), anonymous);
@@ -293,7 +295,7 @@ final class ContinuousBackupTest {
 
     private JsonNode status() {
         try {
-            return Endpoint.readJson(Files.readAllBytes(directory.resolve("backup/status.json")));
+            return SharedJson.read(Files.readAllBytes(directory.resolve("backup/status.json")));
         } catch (IOException notYet) {
             return Endpoint.JSON.missingNode();
         }

@@ -11,7 +11,7 @@ import dev.parley.fixture.KvClient;
 import dev.parley.fixture.ParleyProcess;
 import dev.parley.fixture.TestCluster;
 import dev.parley.http.cli.Main;
-import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.SharedJson;
 import dev.parley.http.cli.shared.terminal.StandardOutput;
 import dev.parley.http.cli.shared.terminal.StreamKind;
 import dev.parley.http.cli.shared.terminal.Terminal;
@@ -182,7 +182,7 @@ final class DisasterTest {
     private static List<String> keysIn(String extract) {
         return extract.lines()
                 .filter(line -> line.startsWith("{"))
-                .map(line -> Endpoint.readJson(line.getBytes(StandardCharsets.UTF_8))
+                .map(line -> SharedJson.read(line.getBytes(StandardCharsets.UTF_8))
                         .at("/put/key")
                         .asText())
                 .toList();
@@ -436,7 +436,7 @@ final class DisasterTest {
                 "--data",
                 cluster.data(node).toString(),
                 "--json");
-        return Endpoint.readJson(printed.getBytes(StandardCharsets.UTF_8))
+        return SharedJson.read(printed.getBytes(StandardCharsets.UTF_8))
                 .path("cluster")
                 .asText();
     }
@@ -494,7 +494,7 @@ final class DisasterTest {
 
     private JsonNode json(int node, String path) {
         KvClient.Answer answer = client.get(cluster.port(node), path);
-        return Endpoint.readJson((answer.status() == 200 ? answer.body() : "{}").getBytes(StandardCharsets.UTF_8));
+        return SharedJson.read((answer.status() == 200 ? answer.body() : "{}").getBytes(StandardCharsets.UTF_8));
     }
 
     // -- nodes ------------------------------------------------------------------------------------------------------

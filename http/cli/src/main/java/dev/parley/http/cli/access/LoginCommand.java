@@ -32,6 +32,7 @@ public final class LoginCommand extends AskingCommand {
                 .orElseThrow(() -> new CommandFailure(
                         ExitCode.USAGE,
                         "there is no directory in which to save the token; set HOME or XDG_STATE_HOME"));
+        endpoint.installTls(terminal);
         List<NodeUrl> nodes = endpoint.nodes(terminal);
         JsonNode issuer = chooseIssuer();
         logins.createDirectory();

@@ -17,6 +17,7 @@ import picocli.CommandLine.Command;
 public final class LogoutCommand extends AskingCommand {
     @Override
     public void run() {
+        endpoint.installTls(terminal);
         List<NodeUrl> nodes = endpoint.nodes(terminal);
         boolean signedOut = SavedLogins.of(terminal.environment())
                 .map(logins -> signOut(logins, nodes))

@@ -6,6 +6,7 @@ import dev.parley.http.cli.node.DevCommand;
 import dev.parley.http.cli.shared.client.AccessFile;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.client.SharedJson;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
@@ -174,7 +175,7 @@ public final class UserCommands {
         public void run() {
             String url = "/v1/access/" + what + "/" + Percent.encodeName(name);
             NodeAnswer answer = ask("DELETE", url, new byte[0], Map.of("Prefer", "return=representation"));
-            JsonNode consequences = Endpoint.readJson(answer.body()).path("consequences");
+            JsonNode consequences = SharedJson.read(answer.body()).path("consequences");
             ObjectNode result = Endpoint.JSON.createObjectNode().put("removed", name);
             if (!consequences.isEmpty()) {
                 result.set("consequences", consequences);

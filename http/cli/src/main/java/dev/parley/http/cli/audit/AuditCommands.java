@@ -10,6 +10,7 @@ import dev.parley.http.audit.AuditText;
 import dev.parley.http.audit.LegacySentences;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.SharedJson;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.output.PrintingCommand;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
@@ -111,7 +112,7 @@ public final class AuditCommands {
         }
 
         private static JsonNode read(String line) {
-            return LegacySentences.complete(Endpoint.readJson(line.getBytes(StandardCharsets.UTF_8)));
+            return LegacySentences.complete(SharedJson.read(line.getBytes(StandardCharsets.UTF_8)));
         }
 
         private boolean isWanted(JsonNode line) {

@@ -88,6 +88,7 @@ public final class BackupCommand extends AskingCommand {
             throw new CommandFailure(ExitCode.USAGE, "--stale cannot be combined with --follow");
         }
         var schedule = new BackupFollower.Schedule(duration("--keep", keep), duration("--full-every", fullEvery));
+        endpoint.installTls(terminal);
         List<NodeUrl> nodes = endpoint.nodes(terminal);
         try (BackupWriter writer = BackupWriter.open(directory, key(), new SecureRandom())) {
             new BackupFollower(
@@ -124,14 +125,11 @@ public final class BackupCommand extends AskingCommand {
             PrivateFiles.create(partial);
             progress.bytes("copying", 0, ProgressLine.sizeOf(partial));
             try {
-                var headers = endpoint.download(
-                        terminal,
-                        "/v1/backup" + (stale ? "?consistency=stale" : ""),
-                        partial,
-                        BackupDownload.copy(key));
+                var archive = new ArchiveFile(partial, key);
+                var headers = BackupDownload.fetch(
+                        endpoint, terminal, "/v1/backup" + (stale ? "?consistency=stale" : ""), archive);
                 progress.reading("verifying", Files.size(partial));
-                ChatExtent chat =
-                        BackupDownload.complete(new ArchiveFile(partial, key)).chat();
+                ChatExtent chat = BackupDownload.complete(archive).chat();
                 DurableDirectories.rename(partial, out);
                 progress.end();
                 tell(headers.firstValue("Parley-Revision").orElse("0"), chat, out);

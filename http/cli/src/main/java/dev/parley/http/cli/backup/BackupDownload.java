@@ -1,36 +1,56 @@
 package dev.parley.http.cli.backup;
 
+import dev.parley.client.failover.NodeResponse;
 import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.FailureMessages;
+import dev.parley.http.cli.shared.client.NodeRequest;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.FileFailure;
+import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.store.backup.Archive;
 import dev.parley.store.backup.ArchiveFile;
-import dev.parley.store.backup.ArchiveKey;
 import dev.parley.store.backup.SealingStream;
 import dev.parley.store.storage.StoreFailure;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.net.http.HttpHeaders;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
-import java.util.Optional;
 
 /** The steps of downloading a full backup, which single and continuous backups share. */
 public final class BackupDownload {
     private BackupDownload() {}
 
+    /**
+     * Writes the backup into a file, however long that takes, and returns the response's headers.
+     *
+     * @throws CommandFailure as {@link Endpoint#ask}, or if the response breaks off or the write fails; the file may then be incomplete
+     */
+    static HttpHeaders fetch(Endpoint endpoint, Terminal terminal, String path, ArchiveFile archive) {
+        endpoint.installTls(terminal);
+        var request =
+                new NodeRequest(endpoint.nodes(terminal), "GET", path, new byte[0], endpoint.credentials(terminal));
+        return request.send(terminal, answer -> save(answer, archive), FailureMessages::refused);
+    }
+
     /** With a key, the backup reaches the disk only in encrypted form. */
-    public static Endpoint.Copy copy(Optional<ArchiveKey> key) {
-        return (body, file) -> {
-            if (key.isEmpty()) {
-                body.transferTo(file);
-                return;
+    private static HttpHeaders save(NodeResponse answer, ArchiveFile archive) throws IOException {
+        try (OutputStream file = new OnDisk(archive.path())) {
+            if (archive.key().isEmpty()) {
+                answer.stream().transferTo(file);
+            } else {
+                byte[] salt = new byte[SealingStream.SALT_BYTES];
+                new SecureRandom().nextBytes(salt);
+                var sealing = new SealingStream(file, archive.key().get(), salt);
+                answer.stream().transferTo(sealing);
+                sealing.finish();
             }
-            byte[] salt = new byte[SealingStream.SALT_BYTES];
-            new SecureRandom().nextBytes(salt);
-            var sealing = new SealingStream(file, key.get(), salt);
-            body.transferTo(sealing);
-            sealing.finish();
-        };
+        }
+        return answer.headers();
     }
 
     /** Verifies the downloaded file and makes it durable. @throws CommandFailure if it is not a complete backup */
@@ -51,5 +71,43 @@ public final class BackupDownload {
             channel.force(true);
         }
         return contents;
+    }
+
+    /** Tells a disk that fails from a connection that does. */
+    private static final class OnDisk extends OutputStream {
+        private final Path path;
+        private final OutputStream file;
+
+        OnDisk(Path path) {
+            this.path = path;
+            try {
+                this.file = Files.newOutputStream(path); // anew, as another node may have begun it
+            } catch (IOException disk) {
+                throw FileFailure.ofWrite(path, disk);
+            }
+        }
+
+        @Override
+        public void write(int one) {
+            write(new byte[] {(byte) one}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] content, int offset, int length) {
+            try {
+                file.write(content, offset, length);
+            } catch (IOException disk) {
+                throw FileFailure.ofWrite(path, disk);
+            }
+        }
+
+        @Override
+        public void close() {
+            try {
+                file.close();
+            } catch (IOException disk) {
+                throw FileFailure.ofWrite(path, disk);
+            }
+        }
     }
 }

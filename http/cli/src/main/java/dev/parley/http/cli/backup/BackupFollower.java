@@ -205,8 +205,7 @@ public final class BackupFollower {
         ArchiveFile archive = writer.download();
         try {
             PrivateFiles.create(archive.path());
-            sources.endpoint()
-                    .download(terminal, "/v1/backup?timeout=30s", archive.path(), BackupDownload.copy(archive.key()));
+            BackupDownload.fetch(sources.endpoint(), terminal, "/v1/backup?timeout=30s", archive);
             Archive.Contents contents = BackupDownload.complete(archive);
             FullPiece full = writer.addFull(contents);
             terminal.err().println("full backup of revision " + full.revision() + ", verified: " + full.name());

@@ -10,8 +10,10 @@ import dev.parley.http.cli.bench.load.BenchReport;
 import dev.parley.http.cli.bench.load.ChatBench;
 import dev.parley.http.cli.bench.load.WatchBench;
 import dev.parley.http.cli.bench.load.WatchRun;
+import dev.parley.http.cli.shared.client.DefaultTls;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeUrl;
+import dev.parley.http.cli.shared.client.TokenLookup;
 import dev.parley.http.cli.shared.output.PrintingCommand;
 import dev.parley.http.cli.shared.output.ProgressLine;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
@@ -272,9 +274,10 @@ public final class BenchCommand extends PrintingCommand {
     private BenchAccess access() {
         List<NodeUrl> nodes =
                 targets.stream().flatMap(url -> NodeUrl.parse(url).stream()).toList();
-        String header = Endpoint.credentials(terminal.environment(), nodes).entrySet().stream()
-                .map(each -> each.getKey() + ": " + each.getValue() + "\r\n")
-                .collect(Collectors.joining());
+        String header = new TokenLookup()
+                .headers(terminal.environment(), nodes).entrySet().stream()
+                        .map(each -> each.getKey() + ": " + each.getValue() + "\r\n")
+                        .collect(Collectors.joining());
         long secure = targets.stream()
                 .filter(url -> url.regionMatches(true, 0, "https:", 0, 6))
                 .count();
@@ -282,7 +285,7 @@ public final class BenchCommand extends PrintingCommand {
             throw usageError("all URLs in --target must have the same scheme, either http:// or https://");
         }
         return new BenchAccess(
-                header, secure == 0 ? Optional.empty() : Optional.of(Endpoint.trusted(terminal.environment())));
+                header, secure == 0 ? Optional.empty() : Optional.of(DefaultTls.load(terminal.environment())));
     }
 
     private BenchAccess plainAccess() {

@@ -1,7 +1,7 @@
 package dev.parley.http.cli.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.SharedJson;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import java.io.IOException;
@@ -147,7 +147,7 @@ public final class LocalEtcd implements AutoCloseable {
                 .POST(HttpRequest.BodyPublishers.ofString("{}"));
         try (var http =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
-            return Endpoint.readJson(http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray())
+            return SharedJson.read(http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray())
                     .body());
         } catch (IOException failure) {
             throw new CommandFailure(ExitCode.UNAVAILABLE, "etcd does not report its status: " + failure);

@@ -7,6 +7,7 @@ import dev.parley.http.cli.config.release.ChangePlan;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
 import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.SharedJson;
 import dev.parley.http.cli.shared.client.UnsealOption;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.store.data.LayerPath;
@@ -28,7 +29,7 @@ final class EntryChange {
         this.command = command;
         this.path = path;
         this.value = value.clone();
-        this.json = Endpoint.readJson(value);
+        this.json = SharedJson.read(value);
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.parley.http.cli.kubernetes;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.tls.ClientTls;
 import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.SharedJson;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -50,7 +51,7 @@ final class HttpsJsonApi implements JsonApi {
                 .connectTimeout(CONNECT_TIMEOUT)
                 .build()) {
             HttpResponse<byte[]> response = client.send(request, HttpResponse.BodyHandlers.ofByteArray());
-            return new Result(response.statusCode(), Endpoint.readJson(response.body()));
+            return new Result(response.statusCode(), SharedJson.read(response.body()));
         } catch (IOException failure) {
             return new Result(
                     0, Endpoint.JSON.createObjectNode().put("message", url + " does not respond (" + failure + ")"));

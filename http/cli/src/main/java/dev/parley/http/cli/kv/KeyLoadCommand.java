@@ -6,6 +6,7 @@ import dev.parley.http.cli.config.files.format.ApparentFormat;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.client.SharedJson;
 import dev.parley.http.cli.shared.output.Fields;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
@@ -74,7 +75,7 @@ public final class KeyLoadCommand extends AskingCommand {
     private void send(byte[] batch, long linesBefore) {
         NodeAnswer response = ask("POST", "/v1/bulk", batch, Map.of("Content-Type", "application/x-ndjson"));
         for (String line : response.text().lines().toList()) {
-            JsonNode result = Endpoint.readJson(line.getBytes(StandardCharsets.UTF_8));
+            JsonNode result = SharedJson.read(line.getBytes(StandardCharsets.UTF_8));
             if (result instanceof ObjectNode failed && failed.has("problem")) {
                 report(failed.put("line", linesBefore + failed.path("line").asLong()));
             } else if (result.has("lines")) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.client.SharedJson;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.OneLine;
@@ -134,7 +135,7 @@ public final class ProcessCommands {
 
     /** Read as bytes, because what comes out of a file may begin with a byte order mark. */
     static ObjectNode object(String option, String text, Function<String, RuntimeException> usageError) {
-        if (Endpoint.readJson(text.getBytes(StandardCharsets.UTF_8)) instanceof ObjectNode object) {
+        if (SharedJson.read(text.getBytes(StandardCharsets.UTF_8)) instanceof ObjectNode object) {
             return object;
         }
         throw usageError.apply(option + " must be a JSON object, but was " + Texts.shortened(text, SHOWN_CHARS_MAX));

@@ -4,6 +4,7 @@ import dev.parley.client.failover.ClientRequest;
 import dev.parley.client.failover.NodeResponse;
 import dev.parley.client.failover.RequestFailure;
 import dev.parley.client.failover.RequestTimeouts;
+import dev.parley.http.cli.shared.client.DefaultTls;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.FailureMessages;
 import dev.parley.http.cli.shared.client.NodeAnswer;
@@ -29,7 +30,7 @@ final class ConfigNodes {
     private final List<NodeUrl> nodes;
     private final Endpoint endpoint;
 
-    /** @param nodes from {@link Endpoint#nodes(Terminal)}, which has also loaded the certificates */
+    /** @param nodes of an endpoint whose certificates {@link Endpoint#installTls} has installed */
     ConfigNodes(Terminal terminal, List<NodeUrl> nodes) {
         this.user = terminal;
         this.environment = terminal.environment();
@@ -39,7 +40,7 @@ final class ConfigNodes {
                 terminal.bytesOut(),
                 terminal.out(),
                 terminal.err(),
-                Endpoint.withoutTls(environment));
+                DefaultTls.withoutFiles(environment));
         this.nodes = nodes;
         this.endpoint = Endpoint.at(nodes.stream().map(NodeUrl::toString).collect(Collectors.joining(",")));
     }
@@ -70,7 +71,7 @@ final class ConfigNodes {
                     && !Thread.currentThread().isInterrupted()) {
                 reloadCertificates();
             }
-            throw Endpoint.withLoginAdvice(terminal, nodes, FailureMessages.of(failure));
+            throw FailureMessages.withLoginAdvice(terminal, nodes, FailureMessages.of(failure));
         }
     }
 
@@ -78,7 +79,7 @@ final class ConfigNodes {
     private void reloadCertificates() {
         try {
             HttpsURLConnection.setDefaultSSLSocketFactory(
-                    Endpoint.trusted(environment).getSocketFactory());
+                    DefaultTls.load(environment).getSocketFactory());
         } catch (CommandFailure unreadable) {
             // The files may be halfway through a renewal. The former ones stay in use until the next failure.
         }

@@ -184,6 +184,7 @@ public final class RunProgramCommand extends BaseCommand implements Callable<Int
     public Integer call() {
         GivenOptions.require(spec.commandLine().getParseResult());
         RunOptions options = options();
+        endpoint.installTls(terminal);
         var nodes = new ConfigNodes(terminal, endpoint.nodes(terminal));
         Set<String> received = ConcurrentHashMap.newKeySet();
         int exitCode;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.zookeeper.log.EnsembleSurvey;
-import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.SharedJson;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class NodeFindingsCheckTest {
     private static JsonNode json(String text) {
-        return Endpoint.readJson(text.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+        return SharedJson.read(text.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
     }
 
     private static Function<String, JsonNode> responding(Map<String, String> answers) {

@@ -1,6 +1,6 @@
 package dev.parley.http.cli.run;
 
-import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.NodeUrl;
 import dev.parley.http.cli.shared.terminal.StandardOutput;
 import dev.parley.http.cli.shared.terminal.StreamKind;
 import dev.parley.http.cli.shared.terminal.Terminal;
@@ -29,7 +29,7 @@ final class TestRun implements AutoCloseable {
         environment.put("PATH", System.getenv("PATH"));
         List<String> words = new ArrayList<>(arguments);
         words.addAll(List.of("--", "sh", "-c", "exec >/dev/null 2>&1 </dev/null; " + script));
-        var nodes = new ConfigNodes(terminal(environment), Endpoint.nodes("--endpoint", endpoints));
+        var nodes = new ConfigNodes(terminal(environment), NodeUrl.parseList("--endpoint", endpoints));
         loop = new RunLoop(options(words), environment, nodes, log::add);
         exitCode = new FutureTask<>(() -> {
             try (loop) {

@@ -3,7 +3,7 @@ package dev.parley.http.cli.config.files;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.appconfig.JsonEquality;
-import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.SharedJson;
 import dev.parley.store.data.Bytes;
 
 /** Compares values, and hides the sealed text in them. */
@@ -25,7 +25,7 @@ public final class JsonValues {
 
     /** A copy with {@link #SEALED} in place of every sealed string. */
     public static JsonNode masked(JsonNode value) {
-        return Endpoint.readJson(
+        return SharedJson.read(
                 SealedText.replace(Bytes.utf8(value.toString()), text -> SEALED).unsafeArray());
     }
 }

@@ -23,7 +23,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.Base64;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -47,8 +46,9 @@ public final class EtcdCommands {
 
     /** The access file is read for each request, so a token can be replaced during a long import. */
     private static Gateway parley(Endpoint endpoint, Terminal terminal) {
+        endpoint.installTls(terminal);
         return new HttpGateway(
-                "Parley", endpoint.nodes(terminal), Optional.empty(), () -> endpoint.withProof(terminal, Map.of()));
+                "Parley", endpoint.nodes(terminal), Optional.empty(), () -> endpoint.credentials(terminal));
     }
 
     private static CommandFailure failure(MovingFailure failure) {

@@ -2,7 +2,7 @@ package dev.parley.http.cli.moving.etcd;
 
 import dev.parley.coordination.tls.ClientTls;
 import dev.parley.coordination.tls.CredentialFiles;
-import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.NodeUrl;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FileFailure;
@@ -56,7 +56,7 @@ public final class EtcdOptions {
                 ? Optional.of(percentDecoded(inUrl.group(1)))
                 : given(user, environment, "ETCDCTL_USER");
         var gateway =
-                new HttpGateway("etcd", Endpoint.nodes("--from", inUrl.replaceAll("")), tls(environment), Map::of);
+                new HttpGateway("etcd", NodeUrl.parseList("--from", inUrl.replaceAll("")), tls(environment), Map::of);
         if (login.isEmpty()) {
             return gateway;
         }

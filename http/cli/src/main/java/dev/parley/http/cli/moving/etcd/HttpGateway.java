@@ -9,6 +9,7 @@ import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeRequest;
 import dev.parley.http.cli.shared.client.NodeUrl;
+import dev.parley.http.cli.shared.client.SharedJson;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import java.io.IOException;
@@ -81,7 +82,7 @@ public record HttpGateway(
     }
 
     private CommandFailure refused(String path, NodeRequest.Refusal refusal) {
-        JsonNode json = Endpoint.readJson(refusal.body());
+        JsonNode json = SharedJson.read(refusal.body());
         String why = json.path("message")
                 .asText(json.path("detail")
                         .asText(refusal.status() == 401 ? UNAUTHENTICATED : "HTTP " + refusal.status()));

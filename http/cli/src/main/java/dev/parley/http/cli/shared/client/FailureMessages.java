@@ -1,14 +1,19 @@
 package dev.parley.http.cli.shared.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.client.failover.RequestFailure;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import dev.parley.http.message.ProblemType;
+import java.util.List;
 import java.util.Optional;
 
 /** Turns a failed request into the message and the exit code of a command. */
 public final class FailureMessages {
     static final String UNKNOWN_OUTCOME = "; the request may or may not have taken effect";
+    private static final String TOKEN_ADVICE = "Set " + AccessFile.VARIABLE + " to a file with a valid token.";
 
     private FailureMessages() {}
 
@@ -43,7 +48,7 @@ public final class FailureMessages {
     }
 
     public static CommandFailure of(RequestFailure failure) {
-        return of(failure, Endpoint::refused);
+        return of(failure, FailureMessages::refused);
     }
 
     static CommandFailure of(RequestFailure failure, NodeRequest.Refused refused) {
@@ -79,5 +84,48 @@ public final class FailureMessages {
                 || failure.status() >= 500
                 || failure.status() == 429
                 || String.valueOf(failure.getMessage()).matches("HTTP (5\\d\\d|429)(;.*)?");
+    }
+
+    /** Explains a 401 to a user whose token comes from {@code parley login}. */
+    public static CommandFailure withLoginAdvice(Terminal terminal, List<NodeUrl> nodes, CommandFailure failure) {
+        boolean loginEnded = failure.status() == 401
+                && TokenLookup.savedLogins(terminal.environment())
+                        .filter(logins -> !logins.headers(nodes).isEmpty())
+                        .isPresent();
+        return loginEnded
+                ? failure.withMessage("Your sign-in has expired or was revoked; run parley login. (HTTP 401)")
+                : failure;
+    }
+
+    /** The failure for an error response, in the words of its problem document. */
+    public static CommandFailure refused(NodeRequest.Refusal refusal) {
+        int status = refusal.status();
+        int exitCode = status == 503 || status == 504 ? ExitCode.UNAVAILABLE : ExitCode.FAILED;
+        JsonNode body =
+                status == 401 && refusal.body().length == 0 ? unauthenticated() : SharedJson.read(refusal.body());
+        if (!(body instanceof ObjectNode problem)) {
+            return new CommandFailure(
+                            exitCode,
+                            "HTTP " + status + "; the response has no error details, so it may have come from a proxy")
+                    .asInconclusive();
+        }
+        var failure = new CommandFailure(exitCode, describe(status, problem), problem);
+        // A node's own explanation names an HTTP header, which the user of a command does not set.
+        return status == 401 && refusal.body().length > 0 ? failure.withAdvice(TOKEN_ADVICE) : failure;
+    }
+
+    /** Stands in for the body of a 401, which {@link java.net.HttpURLConnection} discards if the request had a body. */
+    private static ObjectNode unauthenticated() {
+        ProblemType type = ProblemType.UNAUTHENTICATED;
+        return SharedJson.JSON
+                .createObjectNode()
+                .put("type", ProblemType.URN + type.typeName())
+                .put("title", type.title())
+                .put("status", type.status())
+                .put(
+                        "detail",
+                        "The token is missing, has expired, was revoked, or belongs to another cluster. "
+                                + TOKEN_ADVICE)
+                .put("outcome", "not-applied");
     }
 }

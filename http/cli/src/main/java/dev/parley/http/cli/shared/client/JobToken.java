@@ -15,7 +15,7 @@ record JobToken(String text, JsonNode claims) {
             return Optional.empty();
         }
         try {
-            JsonNode claims = Endpoint.readJson(Base64.getUrlDecoder().decode(text.split("\\.", -1)[1]));
+            JsonNode claims = SharedJson.read(Base64.getUrlDecoder().decode(text.split("\\.", -1)[1]));
             return Optional.of(new JobToken(text, claims))
                     .filter(token -> token.issuedMillis() > 0 && token.lifetimeMillis() > 0);
         } catch (IllegalArgumentException notBase64) {

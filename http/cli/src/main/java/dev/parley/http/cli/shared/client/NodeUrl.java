@@ -1,7 +1,11 @@
 package dev.parley.http.cli.shared.client;
 
 import dev.parley.coordination.outgoing.UrlHost;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
 import java.net.URI;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -37,5 +41,15 @@ public record NodeUrl(URI uri) {
     @Override
     public String toString() {
         return uri.toString();
+    }
+
+    /** Parses a comma-separated list. The failure names {@code flag} as the source of the list. */
+    public static List<NodeUrl> parseList(String flag, String urls) {
+        return Arrays.stream(urls.split(",", -1))
+                .map(String::strip)
+                .map(one -> parse(one)
+                        .orElseThrow(() -> new CommandFailure(
+                                ExitCode.USAGE, flag + " must be a URL such as " + DEFAULT + ", but was " + urls)))
+                .toList();
     }
 }

@@ -64,7 +64,7 @@ record UrlConnectionTransport(
 
     @Override
     public JsonNode parse(byte[] text) {
-        return Endpoint.readJson(text);
+        return SharedJson.read(text);
     }
 
     @Override

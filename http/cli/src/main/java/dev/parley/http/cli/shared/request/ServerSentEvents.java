@@ -9,6 +9,7 @@ import dev.parley.client.failover.SseConnection;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.FailureMessages;
 import dev.parley.http.cli.shared.client.NodeRequest;
+import dev.parley.http.cli.shared.client.SharedJson;
 import dev.parley.http.cli.shared.output.WaitNotice;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
@@ -65,14 +66,14 @@ public final class ServerSentEvents {
         Failover failover = endpoint.failover(terminal);
         long left = count;
         for (int connection = 0; left > 0; connection++) {
-            Map<String, String> token = endpoint.withProof(terminal, Map.of());
+            Map<String, String> token = endpoint.credentials(terminal);
             try (SseConnection stream = open(failover, path, connection)) {
                 while (left > 0) {
                     SseConnection.Event event = stream.next();
                     if (event.name().equals("end")) {
                         return;
                     }
-                    JsonNode data = Endpoint.readJson(event.data().getBytes(StandardCharsets.UTF_8));
+                    JsonNode data = SharedJson.read(event.data().getBytes(StandardCharsets.UTF_8));
                     if (event.name().isEmpty() && isNew(data, connection)) {
                         receiver.accept(data);
                         terminal.requireWritten();
@@ -81,7 +82,7 @@ public final class ServerSentEvents {
                 }
             } catch (IOException broken) {
                 // A node closes a stream whose token has expired.
-                if (!token.equals(endpoint.withProof(terminal, Map.of()))) {
+                if (!token.equals(endpoint.credentials(terminal))) {
                     continue;
                 }
                 String message = "the stream ended because " + broken.getMessage();
@@ -95,6 +96,7 @@ public final class ServerSentEvents {
 
     @SuppressWarnings("try") // The notice only needs to be closed.
     private SseConnection open(Failover failover, String path, int connection) {
+        endpoint.installTls(terminal);
         try (var notice = WaitNotice.start(terminal, "a response from one of " + endpoint.nodes(terminal))) {
             Failover.pause(connection == 0 ? 0 : RECONNECT_DELAY_MILLIS, false);
             return new SseConnection(failover, path, RequestTimeouts.onePass(NodeRequest.ANSWERS_WITHIN));

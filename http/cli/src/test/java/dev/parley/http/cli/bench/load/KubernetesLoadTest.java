@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.http.cli.bench.load.BenchPlan.Protocol;
 import dev.parley.http.cli.bench.load.BenchPlan.Workload;
-import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.SharedJson;
 import dev.parley.http.server.TestServer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -41,7 +41,7 @@ final class KubernetesLoadTest {
             BenchReport report = run(server, Duration.ofSeconds(1));
 
             assertEquals(Map.of(), report.failures());
-            var kinds = Endpoint.readJson(report.json().getBytes(StandardCharsets.UTF_8))
+            var kinds = SharedJson.read(report.json().getBytes(StandardCharsets.UTF_8))
                     .path("latency_ms_by_kind");
             for (String kind : List.of("update", "renew", "get", "keep-alive", "list", "compact", "event")) {
                 assertTrue(kinds.path(kind).path("count").asLong() > 0, report.text());

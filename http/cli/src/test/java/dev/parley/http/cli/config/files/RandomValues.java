@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.SharedJson;
 import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 
@@ -108,6 +108,6 @@ public final class RandomValues {
     }
 
     public static JsonNode json(String text) {
-        return Endpoint.readJson(text.getBytes(StandardCharsets.UTF_8));
+        return SharedJson.read(text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -130,7 +130,7 @@ final class NodeRequestTest {
         """)
     void aProblemIsPrintedAsSentencesWithItsOutcome(int status, String problem, String message) {
         var refusal = new NodeRequest.Refusal(status, problem.getBytes(StandardCharsets.UTF_8));
-        assertEquals(message, Endpoint.refused(refusal).getMessage());
+        assertEquals(message, FailureMessages.refused(refusal).getMessage());
     }
 
     @Test
@@ -234,8 +234,8 @@ final class NodeRequestTest {
 
             // On a stalled machine, the short timeout may expire before the connection is made.
             Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
-                var failure =
-                        assertThrows(CommandFailure.class, () -> request.send(NodeAnswer::read, Endpoint::refused));
+                var failure = assertThrows(
+                        CommandFailure.class, () -> request.send(NodeAnswer::read, FailureMessages::refused));
                 String message = String.valueOf(failure.getMessage());
                 assertTrue(
                         message.startsWith(

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.SharedJson;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
@@ -90,7 +90,7 @@ final class TomlFile {
 
     private JsonNode decimal(double approximate, TomlPosition position) {
         String typed = literal(position);
-        JsonNode exact = Endpoint.readJson(typed.replaceAll("^\\+|_", "").getBytes(StandardCharsets.UTF_8));
+        JsonNode exact = SharedJson.read(typed.replaceAll("^\\+|_", "").getBytes(StandardCharsets.UTF_8));
         if (exact.isNumber()) {
             return exact;
         }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.SharedJson;
 import dev.parley.http.node.config.ConfigException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -75,7 +75,7 @@ final class YamlScalars extends SafeConstructor {
         }
         try {
             String digits = digits(node);
-            JsonNode number = Endpoint.readJson(digits.getBytes(StandardCharsets.UTF_8));
+            JsonNode number = SharedJson.read(digits.getBytes(StandardCharsets.UTF_8));
             return number.isNumber() ? number : TextNode.valueOf(digits);
         } catch (NumberFormatException | YAMLException noNumber) {
             return TextNode.valueOf(typed);
