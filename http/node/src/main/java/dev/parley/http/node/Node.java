@@ -1,7 +1,6 @@
 package dev.parley.http.node;
 
 import dev.parley.coordination.gossip.chat.ChatHealth;
-import dev.parley.coordination.health.StatusBoard;
 import dev.parley.http.audit.AuditRoots;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.ZooKeeperSettings;
@@ -40,21 +39,14 @@ public final class Node implements AutoCloseable {
     /**
      * What a node consists of, in the order in which it is opened.
      *
-     * @param continued whether a node lived in this directory before
-     * @param stopDelay how long the port stays open when the node stops
      * @param joined completes when the node has joined the cluster, with a {@link StartFailure} when it never will
      */
     record Parts(
-            String id,
-            boolean continued,
-            Duration stopDelay,
             NodeRuntime runtime,
             NodeState state,
-            StatusBoard board,
             NodeMonitor monitor,
             ProcessParts processes,
             AuditRoots auditRoots,
-            ChatHealth chat,
             ParleyHttp http,
             CompletableFuture<Void> joined) {}
 
@@ -89,12 +81,12 @@ public final class Node implements AutoCloseable {
     }
 
     public String id() {
-        return parts.id();
+        return parts.state().setup().self().node();
     }
 
     /** Whether a node lived in this directory before. */
     public boolean isContinued() {
-        return parts.continued();
+        return parts.state().setup().directory().isContinued();
     }
 
     /** What the node waits for; empty when it is ready. */
@@ -132,12 +124,13 @@ public final class Node implements AutoCloseable {
      * @throws StartFailure when they never will be
      */
     public boolean awaitReady(Duration timeout) {
+        ChatHealth chat = parts.state().gossip().forRequests().chat().health();
         long deadline = parts.runtime().nanos() + timeout.toNanos();
         while (!closed.get() && parts.runtime().nanos() - deadline < 0) {
             if (parts.joined().isCompletedExceptionally()) {
                 StartTask.result(parts.joined());
             }
-            if (parts.runtime().replica().status().ready() && parts.chat().isReady()) {
+            if (parts.runtime().replica().status().ready() && chat.isReady()) {
                 return true;
             }
             LockSupport.parkNanos(CHECK_READY_EVERY_NANOS);
@@ -161,17 +154,18 @@ public final class Node implements AutoCloseable {
             return;
         }
         LOG.atInfo().log("stopping");
+        Duration stopDelay = parts.state().setup().config().http().stopDelay();
         long begun = parts.runtime().nanos();
         parts.monitor().expectStop();
-        parts.board().drain();
+        parts.state().board().drain();
         parts.runtime().loops().close();
         parts.processes().close();
         long delayed = parts.runtime().nanos() - begun;
-        parts.runtime().stop().of(parts.stopDelay().minusNanos(delayed));
+        parts.runtime().stop().of(stopDelay.minusNanos(delayed));
         parts.monitor().close();
         // Slow processes use up the time for requests, which have been served meanwhile.
         Duration rest = ParleyHttp.STOP_PATIENCE.minusNanos(
-                Math.max(parts.stopDelay().toNanos(), delayed - STOP_AFTER_PROCESSES_WITHIN.toNanos()));
+                Math.max(stopDelay.toNanos(), delayed - STOP_AFTER_PROCESSES_WITHIN.toNanos()));
         parts.http().close(rest.compareTo(LAST_REQUESTS) > 0 ? rest : LAST_REQUESTS);
         // Any earlier, etcd's streams would end with "no leader", after which their clients give up.
         parts.runtime().replica().close();

@@ -2,6 +2,7 @@ package dev.parley.http.node;
 
 import dev.parley.coordination.config.HealthQueries;
 import dev.parley.coordination.event.EventLog;
+import dev.parley.coordination.gossip.Mesh;
 import dev.parley.coordination.gossip.PeerIdentity;
 import dev.parley.coordination.health.LivenessReconciler;
 import dev.parley.coordination.health.NodeReports;
@@ -38,12 +39,14 @@ import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.QueuedAppender;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.http.node.runtime.StartTask;
+import dev.parley.http.node.runtime.StopSignal;
 import dev.parley.http.server.ParleyHttp;
 import dev.parley.store.disk.DiskMonitor;
 import dev.parley.store.disk.FileKind;
 import dev.parley.store.view.Access;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +55,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -106,6 +110,44 @@ final class NodeAssembly {
     private Node assemble(boolean overridesPeers) {
         NodeDirectory directory = runtime.own(NodeDirectory.open(config.dataDirectory()));
         var disk = runtime.own(new DiskMonitor(directory.fileKinds(), environment.nanos()));
+        NodeSetup setup = identify(directory, disk);
+        PeerIdentity self = setup.self();
+        long startNanos = runtime.nanos();
+        var board = new StatusBoard(
+                new EventLog(self.node(), self.incarnation().toString(), environment.epochMillis()),
+                new NodeReports(environment.nanos()),
+                Subsystems.starting(SUBSYSTEMS));
+
+        // Loops and links, which need no tables.
+        runtime.own(runtime.loops()::close);
+        EnforcementMark mark = directory.identity().enforcement();
+        var progress = new JoinProgress(
+                config.storage().logBytesMax(), () -> runtime.replica().status().ready());
+        GossipParts gossip = openGossip(setup, mark, progress, board);
+        var server = new NodeServer(setup, runtime.faults());
+        var voters = new VoterService(
+                runtime.replica(),
+                progress.presence()::alive,
+                () -> board.reports().unavailable(gossip.mesh().suspected()),
+                overridesPeers,
+                environment.nanos());
+        var files = new StoreFiles(config.dataDirectory(), environment.nanos());
+        files.whenOpen(view -> {
+            formatLevels.observe(view);
+            // Tables that were restored from a backup come without the mark.
+            if (Access.state(view).mode() == Access.Mode.ENFORCE) {
+                mark.set(true);
+            }
+        });
+        var exposure = new Exposure(config, runtime.replica());
+        var alarm = new HistoryAlarm(board.events());
+        var state = new NodeState(
+                setup, runtime, progress, server, voters, gossip, files, exposure, alarm, disk, board, startNanos);
+        return serve(state, mark);
+    }
+
+    /** Opens the log file first, so that it shows why the rest of the start fails. */
+    private NodeSetup identify(NodeDirectory directory, DiskMonitor disk) {
         NodeIdentity identity = directory.identity();
         String id = identity.node(config.nodeId(), environment.secrets());
         Logs.open(config.logging(), id, disk.callsOf(FileKind.LOG), runtime.failures());
@@ -129,153 +171,63 @@ final class NodeAssembly {
         var self = PeerIdentity.startedAt(
                 id, environment.epochMillis().getAsLong(), environment.ids().get());
         Plugins plugins = config.plugins().map(Plugins::load).orElse(Plugins.NONE);
-        var setup = new NodeSetup(config, version, directory, cluster, self, plugins);
-        long startNanos = runtime.nanos();
-        var board = new StatusBoard(
-                new EventLog(id, self.incarnation().toString(), environment.epochMillis()),
-                new NodeReports(environment.nanos()),
-                Subsystems.starting(SUBSYSTEMS));
+        return new NodeSetup(config, version, directory, cluster, self, plugins);
+    }
 
-        // Loops and links, which need no tables.
-        runtime.own(runtime.loops()::close);
-        var exposure = new Exposure(config, runtime.replica());
-        Thread.ofVirtual()
-                .name("exposure")
-                .start(runtime.stop().retryingOnDamage(() -> exposure.remind(runtime.stop())));
-        Thread.ofPlatform().daemon().name("permissions").start(() -> directory.keepPrivate(runtime.stop()));
-        EnforcementMark mark = identity.enforcement();
-        if (config.initialAdminToken().isPresent() && identity.knownLog().isEmpty()) {
+    private GossipParts openGossip(NodeSetup setup, EnforcementMark mark, JoinProgress progress, StatusBoard board) {
+        if (config.initialAdminToken().isPresent()
+                && setup.directory().identity().knownLog().isEmpty()) {
             mark.set(true); // Chat, channels and groups are served before the node has a state.
         }
-        var progress = new JoinProgress(
-                config.storage().logBytesMax(), () -> runtime.replica().status().ready());
-        var gossip = runtime.own(GossipParts.open(
-                cluster,
-                self,
-                directory.gossip(),
+        return runtime.own(GossipParts.open(
+                setup.cluster(),
+                setup.self(),
+                setup.directory().gossip(),
                 mark,
                 runtime.replica(),
-                members -> hasEveryPeer(members, id, progress),
+                members -> hasEveryPeer(members, setup.self().node(), progress),
                 board.reports(),
                 runtime.failures(),
                 runtime.loops(),
                 environment));
-        var server = new NodeServer(setup, runtime.faults());
-        var storeFiles = new StoreFiles(config.dataDirectory(), environment.nanos());
-        storeFiles.whenOpen(view -> {
-            formatLevels.observe(view);
-            // Tables that were restored from a backup come without the mark.
-            if (Access.state(view).mode() == Access.Mode.ENFORCE) {
-                mark.set(true);
-            }
-        });
-        var voters = new VoterService(
-                runtime.replica(),
-                progress.presence()::alive,
-                () -> board.reports().unavailable(gossip.mesh().suspected()),
-                overridesPeers,
-                environment.nanos());
-        var alarm = new HistoryAlarm(board.events());
-        var state = new NodeState(
-                setup,
-                progress,
-                server,
-                voters,
-                gossip.mesh(),
-                storeFiles,
-                exposure,
-                alarm,
-                disk,
-                board.reports(),
-                runtime.failures(),
-                runtime.replica().refusals(),
-                environment.nanos(),
-                startNanos);
-        var stallGuard = new StallGuard(
-                config.storage().stallTimeout(),
-                new StallGuard.Parts(
-                        disk,
-                        runtime.replica(),
-                        server,
-                        progress,
-                        voters::view,
-                        gossip.mesh(),
-                        board.reports(),
-                        environment.nanos()));
-        Thread.ofPlatform().daemon().name("stall-guard").start(() -> stallGuard.run(runtime.stop()));
-        var surroundings = new Surroundings(config, runtime.replica(), () -> servers(voters));
+    }
+
+    /** Opens the parts that serve requests, and then the HTTP port and the tables side by side. */
+    private Node serve(NodeState state, EnforcementMark mark) {
+        NodeSetup setup = state.setup();
+        String id = setup.self().node();
+        Supplier<List<ServerRecord>> servers =
+                () -> state.voters().view().map(EnsembleView::servers).orElse(List.of());
+        var surroundings = new Surroundings(config, runtime.replica(), servers);
         Egress egress = config.outgoing().egress(surroundings::rule);
         var outgoing = runtime.own(new OutgoingPost(egress, config.hooks().key().map(BodySignature::new)));
         AuditWriter audit = runtime.own(AuditWriter.open(
-                directory.audit(),
+                setup.directory().audit(),
                 id,
                 config.audit().level(),
                 config.audit().whenFull(),
                 () -> environment.ids().get().toString(),
                 environment.epochMillis()));
         AuditRoots auditRoots = new AuditRoots(audit, runtime.replica(), id);
-        Thread.ofVirtual().name("audit-roots").start(() -> auditRoots.run(runtime.stop()::of));
+        startUnsupervisedLoops(state, auditRoots);
         CompletableFuture<ParleyHttp> http = new CompletableFuture<>();
-        NodeMonitor monitor = runtime.own(monitor(self, state, board, gossip, http));
+        NodeMonitor monitor = runtime.own(monitor(state, http));
         monitor.start();
-        ProcessParts processes = runtime.own(ProcessParts.open(
-                id,
-                config.processes(),
-                plugins.kinds(),
-                runtime.replica(),
-                board,
-                progress::sessionTimeout,
-                directory.forProcesses(),
-                text -> InternalApi.sign(cluster.secret(), text),
-                outgoing,
-                runtime.faults(),
-                environment));
-
-        var agreed = new ReplicaAssembly(setup, runtime, storeFiles, alarm);
-        var services = new NodeServices(
-                runtime.replica(),
-                state,
-                internalApi(setup, voters, agreed),
-                gossip.forRequests(),
-                storeFiles,
-                board,
-                processes,
-                config.prometheus().map(this::startHealthQueries).orElse(HealthQueries.UNCONFIGURED),
-                egress,
-                HookClient.of(outgoing, config, environment),
-                clocks());
-
-        CompletableFuture<Void> mayServeGrpc = HandshakeDelay.start(
-                runtime,
-                () -> progress.isConnected()
-                        || (server.running().isPresent()
-                                && HandshakeDelay.arePeersAMajority(
-                                        gossip.mesh().reachable().size(),
-                                        gossip.mesh().peers().size())));
+        ProcessParts processes = openProcesses(state, outgoing);
+        var agreed = new ReplicaAssembly(state);
+        NodeServices services = services(state, agreed, processes, egress, outgoing);
+        CompletableFuture<Void> mayServeGrpc = HandshakeDelay.start(runtime, () -> mayReachQuorum(state));
         // Both take their time, and neither needs the other to begin.
-        StartTask.run("listen", http, () -> runtime.own(port.listen(id, cluster, services, audit, mark, mayServeGrpc)));
+        StartTask.run(
+                "listen",
+                http,
+                () -> runtime.own(port.listen(id, setup.cluster(), services, audit, mark, mayServeGrpc)));
         try {
-            agreed.open(progress, server, voters, board, gossip, http, monitor::mustEnd);
-            agreed.startLoops(board.events(), gossip, outgoing);
-            startScrub(storeFiles, gossip, board);
-            tls.ifPresent(ours -> follow(ours, cluster, board.events()));
-            config.voters()
-                    .map(settings -> new VoterAutopilot(settings, voters, runtime.replica(), environment.nanos()))
-                    .ifPresent(
-                            autopilot -> runtime.loops().part("voters").execute(() -> autopilot.run(runtime.stop())));
+            agreed.open(http, monitor::mustEnd);
+            agreed.startLoops(outgoing);
+            startUpkeep(state);
             return new Node(new Node.Parts(
-                    id,
-                    directory.isContinued(),
-                    config.http().stopDelay(),
-                    runtime,
-                    state,
-                    board,
-                    monitor,
-                    processes,
-                    auditRoots,
-                    gossip.forRequests().chat().health(),
-                    StartTask.result(http),
-                    agreed.joined()));
+                    runtime, state, monitor, processes, auditRoots, StartTask.result(http), agreed.joined()));
         } catch (RuntimeException failure) {
             http.handle((listening, refused) -> listening).join();
             runtime.stop().end();
@@ -284,17 +236,79 @@ final class NodeAssembly {
         }
     }
 
-    private void startScrub(StoreFiles files, GossipParts gossip, StatusBoard board) {
+    /**
+     * The supervisor neither restarts these loops nor lists them among the subsystems, so each must handle its own failures. They end with
+     * the stop signal. A new loop belongs in {@link NodeRuntime#loops} instead.
+     */
+    private void startUnsupervisedLoops(NodeState state, AuditRoots auditRoots) {
+        StopSignal stop = runtime.stop();
+        var stallGuard = new StallGuard(state);
+        NodeDirectory directory = state.setup().directory();
+        Thread.ofPlatform().daemon().name("stall-guard").start(() -> stallGuard.run(stop));
+        Thread.ofPlatform().daemon().name("permissions").start(() -> directory.keepPrivate(stop));
+        Exposure exposure = state.exposure();
+        Thread.ofVirtual().name("exposure").start(stop.retryingOnDamage(() -> exposure.remind(stop)));
+        Thread.ofVirtual().name("audit-roots").start(() -> auditRoots.run(stop::of));
+    }
+
+    private ProcessParts openProcesses(NodeState state, OutgoingPost outgoing) {
+        NodeSetup setup = state.setup();
+        return runtime.own(ProcessParts.open(
+                setup.self().node(),
+                config.processes(),
+                setup.plugins().kinds(),
+                runtime.replica(),
+                state.board(),
+                state.progress()::sessionTimeout,
+                setup.directory().forProcesses(),
+                text -> InternalApi.sign(setup.cluster().secret(), text),
+                outgoing,
+                runtime.faults(),
+                environment));
+    }
+
+    private NodeServices services(
+            NodeState state, ReplicaAssembly agreed, ProcessParts processes, Egress egress, OutgoingPost outgoing) {
+        var requestIds = RequestIds.countingFrom(environment.ids().get());
+        var clocks = new Environment(environment.nanos(), environment.epochMillis(), requestIds, environment.secrets());
+        return new NodeServices(
+                runtime.replica(),
+                state,
+                internalApi(state.setup(), state.voters(), agreed),
+                state.gossip().forRequests(),
+                state.storeFiles(),
+                state.board(),
+                processes,
+                config.prometheus().map(this::startHealthQueries).orElse(HealthQueries.UNCONFIGURED),
+                egress,
+                HookClient.of(outgoing, config, environment),
+                clocks);
+    }
+
+    private static boolean mayReachQuorum(NodeState state) {
+        Mesh mesh = state.gossip().mesh();
+        return state.progress().isConnected()
+                || (state.server().running().isPresent()
+                        && HandshakeDelay.arePeersAMajority(
+                                mesh.reachable().size(), mesh.peers().size()));
+    }
+
+    /** Starts the loops that need the tables. The scrub is not supervised either. */
+    private void startUpkeep(NodeState state) {
+        ClusterAccess cluster = state.setup().cluster();
+        StatusBoard board = state.board();
         var scrub = new BackgroundScrub(
-                files,
-                gossip.forRequests().chat(),
+                state.storeFiles(),
+                state.gossip().forRequests().chat(),
                 () -> !board.reports().recentlyReady().isEmpty(),
                 board.events(),
                 runtime.stop());
-        Thread.ofPlatform()
-                .daemon()
-                .name("scrub")
-                .start(() -> scrub.run(config.storage().scrubInterval()));
+        Duration interval = config.storage().scrubInterval();
+        Thread.ofPlatform().daemon().name("scrub").start(() -> scrub.run(interval));
+        cluster.tls().ifPresent(ours -> follow(ours, cluster, board.events()));
+        config.voters()
+                .map(settings -> new VoterAutopilot(settings, state.voters(), runtime.replica(), environment.nanos()))
+                .ifPresent(autopilot -> runtime.loops().part("voters").execute(() -> autopilot.run(runtime.stop())));
     }
 
     private HealthQueries startHealthQueries(PrometheusSettings settings) {
@@ -302,10 +316,6 @@ final class NodeAssembly {
         var loop = new HealthQueryLoop(runtime.replica(), prometheus, environment.nanos());
         runtime.loops().part("health-queries").execute(() -> loop.run(runtime.stop()));
         return prometheus;
-    }
-
-    private static List<ServerRecord> servers(VoterService voters) {
-        return voters.view().map(EnsembleView::servers).orElse(List.of());
     }
 
     private void follow(NodeTls tls, ClusterAccess cluster, EventLog events) {
@@ -327,28 +337,25 @@ final class NodeAssembly {
         return known.size() > peers && known.containsAll(progress.presence().alive());
     }
 
-    private NodeMonitor monitor(
-            PeerIdentity self,
-            NodeState state,
-            StatusBoard board,
-            GossipParts gossip,
-            CompletableFuture<ParleyHttp> http) {
+    private NodeMonitor monitor(NodeState state, CompletableFuture<ParleyHttp> http) {
+        PeerIdentity self = state.setup().self();
+        Mesh mesh = state.gossip().mesh();
         var reconciler = new LivenessReconciler(
                 self, version, config.labels(), config.zookeeper().expectedNodes());
         Map<String, BooleanSupplier> working = Map.of(
                 "persistence", () -> state.storeFiles().isOpen() && !state.isDiskStalled(),
                 "store", () -> runtime.replica().status().ready(),
                 "cluster", () -> state.zookeeper().state().equals("connected"),
-                "notification", () -> !gossip.mesh().self().node().isEmpty(),
-                "gateway", () -> http.isDone() && !board.isDraining());
+                "notification", () -> !mesh.self().node().isEmpty(),
+                "gateway", () -> http.isDone() && !state.board().isDraining());
         return new NodeMonitor(new NodeMonitor.Parts(
                 self,
                 reconciler,
                 runtime.replica(),
-                gossip.mesh(),
+                mesh,
                 state,
                 state.progress().presence(),
-                board,
+                state.board(),
                 working,
                 runtime.loops(),
                 runtime.failures(),
@@ -370,13 +377,5 @@ final class NodeAssembly {
                 agreed::bootstrap,
                 report -> agreed.history().exchange(report),
                 agreed::snapshots);
-    }
-
-    private Environment clocks() {
-        return new Environment(
-                environment.nanos(),
-                environment.epochMillis(),
-                RequestIds.countingFrom(environment.ids().get()),
-                environment.secrets());
     }
 }

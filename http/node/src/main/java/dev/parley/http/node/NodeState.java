@@ -1,18 +1,16 @@
 package dev.parley.http.node;
 
-import dev.parley.coordination.failure.ConnectionFailures;
 import dev.parley.coordination.failure.FailedConnection;
-import dev.parley.coordination.gossip.Mesh;
 import dev.parley.coordination.health.DiskStatus;
-import dev.parley.coordination.health.NodeReports;
+import dev.parley.coordination.health.StatusBoard;
 import dev.parley.coordination.plugin.Plugins;
 import dev.parley.http.api.cluster.HistoryConflict;
 import dev.parley.http.api.cluster.NodeFacts;
 import dev.parley.http.api.cluster.RecentRefusals;
-import dev.parley.http.api.cluster.Voters;
 import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.http.node.directory.LocalTables;
 import dev.parley.http.node.directory.StoreFiles;
+import dev.parley.http.node.ensemble.VoterService;
 import dev.parley.http.node.runtime.QueuedAppender;
 import dev.parley.store.disk.DiskMonitor;
 import dev.parley.store.storage.DiskShortage;
@@ -23,28 +21,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.function.LongSupplier;
 
 /** Answers the API's questions about this node by asking the parts that know. It has no mutable state of its own. */
 record NodeState(
         NodeSetup setup,
+        NodeRuntime runtime,
         JoinProgress progress,
         NodeServer server,
-        Voters voters,
-        Mesh mesh,
+        VoterService voters,
+        GossipParts gossip,
         StoreFiles storeFiles,
         Exposure exposure,
         HistoryAlarm alarm,
         DiskMonitor disk,
-        NodeReports reports,
-        ConnectionFailures failures,
-        RecentRefusals refusals,
-        LongSupplier nanos,
+        StatusBoard board,
         long startNanos)
         implements NodeFacts {
     @Override
     public Duration uptime() {
-        return Duration.ofNanos(nanos.getAsLong() - startNanos);
+        return Duration.ofNanos(runtime.nanos() - startNanos);
     }
 
     @Override
@@ -70,17 +65,18 @@ record NodeState(
 
     @Override
     public Set<String> suspected() {
-        return mesh.suspected();
+        return gossip.mesh().suspected();
     }
 
     @Override
     public Set<String> unavailable() {
-        return reports.unavailable(suspected());
+        return board.reports().unavailable(suspected());
     }
 
     @Override
     public Optional<DiskStatus> ownDisk() {
-        return Optional.ofNullable(reports.disks().current().get(setup.self().node()));
+        return Optional.ofNullable(
+                board.reports().disks().current().get(setup.self().node()));
     }
 
     @Override
@@ -112,12 +108,12 @@ record NodeState(
 
     @Override
     public List<FailedConnection> connectionFailures() {
-        return failures.current();
+        return runtime.failures().current();
     }
 
     @Override
     public Optional<RecentRefusals> recentRefusals() {
-        return Optional.of(refusals);
+        return Optional.of(runtime.replica().refusals());
     }
 
     @Override

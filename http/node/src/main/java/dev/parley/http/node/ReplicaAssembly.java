@@ -5,7 +5,6 @@ import dev.parley.coordination.config.ConfigNotifier;
 import dev.parley.coordination.config.ConfigVoter;
 import dev.parley.coordination.event.Event;
 import dev.parley.coordination.event.EventLog;
-import dev.parley.coordination.health.StatusBoard;
 import dev.parley.coordination.outgoing.OutgoingPost;
 import dev.parley.coordination.zookeeper.server.EmbeddedZooKeeper;
 import dev.parley.http.api.cluster.SnapshotOffers;
@@ -14,7 +13,6 @@ import dev.parley.http.node.directory.CommittedReplay;
 import dev.parley.http.node.directory.LocalTables;
 import dev.parley.http.node.directory.MemberFile;
 import dev.parley.http.node.directory.NodeDirectory;
-import dev.parley.http.node.directory.StoreFiles;
 import dev.parley.http.node.directory.UnfoundedLog;
 import dev.parley.http.node.ensemble.PeerPromotion;
 import dev.parley.http.node.ensemble.VoterService;
@@ -40,18 +38,16 @@ import java.util.stream.Stream;
 final class ReplicaAssembly {
     private final NodeSetup setup;
     private final NodeRuntime runtime;
-    private final StoreFiles storeFiles;
-    private final HistoryAlarm alarm;
+    private final NodeState state;
     private final CompletableFuture<HistoryGuard> history = new CompletableFuture<>();
     private final CompletableFuture<BootstrapCheck> bootstrap = new CompletableFuture<>();
     private final CompletableFuture<SnapshotLender> lender = new CompletableFuture<>();
     private CompletableFuture<Void> joined = CompletableFuture.completedFuture(null);
 
-    ReplicaAssembly(NodeSetup setup, NodeRuntime runtime, StoreFiles storeFiles, HistoryAlarm alarm) {
-        this.setup = setup;
-        this.runtime = runtime;
-        this.storeFiles = storeFiles;
-        this.alarm = alarm;
+    ReplicaAssembly(NodeState state) {
+        this.setup = state.setup();
+        this.runtime = state.runtime();
+        this.state = state;
     }
 
     /** Waits until the tables are open. */
@@ -88,14 +84,10 @@ final class ReplicaAssembly {
      * @param listening completes when the HTTP port is open
      * @param end is given the reason if the node cannot stay in the cluster
      */
-    void open(
-            JoinProgress progress,
-            NodeServer server,
-            VoterService voters,
-            StatusBoard board,
-            GossipParts gossip,
-            CompletableFuture<?> listening,
-            Consumer<String> end) {
+    void open(CompletableFuture<?> listening, Consumer<String> end) {
+        JoinProgress progress = state.progress();
+        NodeServer server = state.server();
+        VoterService voters = state.voters();
         OpenTables tables = openTables(
                 progress,
                 store -> new HistoryGuard.Parts(
@@ -104,7 +96,7 @@ final class ReplicaAssembly {
                         server,
                         () -> urlsKnownOfOthers(setup.self().node(), setup.directory()),
                         listening,
-                        alarm,
+                        state.alarm(),
                         progress,
                         end));
         if (setup.config().zookeeper() instanceof ZooKeeperSettings.Embedded embedded
@@ -112,10 +104,11 @@ final class ReplicaAssembly {
             new PeerPromotion(setup.config().dataDirectory(), setup.self().node(), embedded, voters, runtime.replica())
                     .start(tables.store().log().isEmpty(), runtime.stop());
         }
-        var join = new ClusterJoin(setup, runtime, progress, server, voters, storeFiles);
+        var join = new ClusterJoin(setup, runtime, progress, server, voters, state.storeFiles());
         var ensembleStart = new EnsembleStart(setup, runtime, tables, progress, server);
         var discovery = new LogDiscovery(setup, runtime, tables, progress);
-        var replicaStart = new ReplicaStart(setup, runtime, tables, progress, gossip.readIndexes(), board::isDraining);
+        var replicaStart = new ReplicaStart(
+                setup, runtime, tables, progress, state.gossip().readIndexes(), state.board()::isDraining);
         joined = new CompletableFuture<>();
         StartTask.run("joining", joined, () -> {
             join.run(ensembleStart, discovery, replicaStart);
@@ -135,17 +128,17 @@ final class ReplicaAssembly {
         TableStore store = LocalTables.open(
                 directory.tables(),
                 setup.config().storage(),
-                storeFiles.turns(),
+                state.storeFiles().turns(),
                 others.isEmpty() && !isJoined(),
                 runtime.opened(),
                 runtime.environment());
         Optional<UnfoundedLog> newLog = UnfoundedLog.in(directory.identity());
         newLog.ifPresent(pending -> pending.checkTables(store, directory));
-        storeFiles.open(store);
+        state.storeFiles().open(store);
         BootstrapCheck check = bootstrapCheck(cluster, directory, store);
         newLog.ifPresent(pending -> check.joined(pending.log()));
         bootstrap.complete(check);
-        lender.complete(runtime.own(new SnapshotLender(storeFiles, runtime.replica(), runtime.environment())));
+        lender.complete(runtime.own(new SnapshotLender(state.storeFiles(), runtime.replica(), runtime.environment())));
         var snapshots = new SnapshotFetch(
                 directory.tables(),
                 cluster.secret(),
@@ -169,7 +162,8 @@ final class ReplicaAssembly {
     }
 
     /** Starts what works on the agreed state: votes on the configuration, hooks, and the comparison of digests. */
-    void startLoops(EventLog events, GossipParts gossip, OutgoingPost outgoing) {
+    void startLoops(OutgoingPost outgoing) {
+        EventLog events = state.board().events();
         String node = setup.self().node();
         ClusterAccess cluster = setup.cluster();
         runtime.own(ConfigVoter.start(
@@ -178,7 +172,7 @@ final class ReplicaAssembly {
                 ConfigChecker.withInstalledValidators(
                         setup.plugins().validators(), setup.config().sealingKeys()),
                 runtime.environment().nanos(),
-                new ConfigNotifier(gossip.forRequests().channels())));
+                new ConfigNotifier(state.gossip().forRequests().channels())));
         runtime.own(EventPublisher.start(
                 runtime.replica(),
                 events,
@@ -193,8 +187,8 @@ final class ReplicaAssembly {
                 what -> events.add(Event.INTEGRITY, "digest_differs", "", new Field("what", what)),
                 (store, why) -> {
                     // A different history is not damage, and only an operator may discard it.
-                    if (alarm.conflicts().isEmpty()) {
-                        storeFiles.giveUp(store, why);
+                    if (state.alarm().conflicts().isEmpty()) {
+                        state.storeFiles().giveUp(store, why);
                     }
                 });
         runtime.loops().part("digests").execute(() -> digests.run(runtime.stop()));

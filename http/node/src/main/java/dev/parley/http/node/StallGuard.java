@@ -9,11 +9,8 @@ import dev.parley.coordination.health.StallPolicy;
 import dev.parley.coordination.health.StallPolicy.Decision;
 import dev.parley.coordination.zookeeper.server.EmbeddedZooKeeper;
 import dev.parley.coordination.zookeeper.server.ServingMember;
-import dev.parley.coordination.zookeeper.voters.EnsembleView;
 import dev.parley.coordination.zookeeper.voters.VoterCount;
-import dev.parley.http.node.ensemble.OwnServer;
 import dev.parley.http.node.runtime.StopSignal;
-import dev.parley.store.disk.DiskMonitor;
 import dev.parley.store.disk.FileKind;
 import java.time.Duration;
 import java.util.Collections;
@@ -23,8 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,29 +34,22 @@ final class StallGuard {
     private static final Duration INTERVAL = Duration.ofMillis(100);
     private static final int INTERVALS_PER_REPORT = 5;
 
-    record Parts(
-            DiskMonitor disk,
-            SwitchableReplica replica,
-            OwnServer server,
-            JoinProgress progress,
-            Supplier<Optional<EnsembleView>> ensemble,
-            Mesh mesh,
-            NodeReports reports,
-            LongSupplier nanos) {}
-
-    private final Parts parts;
+    private final NodeState state;
+    private final Mesh mesh;
+    private final NodeReports reports;
     private final String self;
     private final StallPolicy policy;
     private final RepeatSchedule reportSchedule = new RepeatSchedule(NodeReports.ROUNDS_PER_UNCHANGED_REPORT);
     private Decision previous = new Decision(DiskStatus.State.WORKING, Set.of(), false);
 
-    StallGuard(Duration stallTimeout, Parts parts) {
-        this.parts = parts;
-        this.self = parts.mesh().self().node();
+    StallGuard(NodeState state) {
+        this.state = state;
+        this.mesh = state.gossip().mesh();
+        this.reports = state.board().reports();
+        this.self = mesh.self().node();
+        Duration timeout = state.setup().config().storage().stallTimeout();
         this.policy = new StallPolicy(
-                stallTimeout,
-                EmbeddedZooKeeper.UNWRITTEN_BYTES_MAX,
-                parts.nanos().getAsLong());
+                timeout, EmbeddedZooKeeper.UNWRITTEN_BYTES_MAX, state.runtime().nanos());
     }
 
     void run(StopSignal stop) {
@@ -83,12 +71,12 @@ final class StallGuard {
 
     private void check(boolean isReportDue) {
         Optional<EmbeddedZooKeeper> server =
-                parts.server().running().map(running -> running.ensemble().server());
+                state.server().running().map(running -> running.ensemble().server());
         var seen = new StallPolicy.Observation(
-                parts.disk().oldestUnfinished(),
-                parts.replica().silence(),
+                state.disk().oldestUnfinished(),
+                state.runtime().replica().silence(),
                 server.map(EmbeddedZooKeeper::unwrittenBytes).orElse(0L));
-        Decision decision = policy.decide(seen, this::cluster, parts.nanos().getAsLong());
+        Decision decision = policy.decide(seen, this::cluster, state.runtime().nanos());
         if (isReportDue || !decision.equals(previous)) {
             report(decision, seen, server.flatMap(EmbeddedZooKeeper::serving));
             logChange(decision, seen);
@@ -96,19 +84,19 @@ final class StallGuard {
         previous = decision;
 
         server.ifPresent(own -> own.standAside(decision.leavesQuorum()));
-        parts.progress().connection().ifPresent(connection -> connection.suspend(decision.disconnects()));
+        state.progress().connection().ifPresent(connection -> connection.suspend(decision.disconnects()));
         server.flatMap(EmbeddedZooKeeper::serving).ifPresent(ServingMember::dropBackloggedFollowers);
     }
 
     private StallPolicy.Cluster cluster() {
-        Set<String> healthy = new HashSet<>(parts.reports().recentlyReady());
-        healthy.removeAll(parts.mesh().suspected());
-        parts.reports().disks().current().forEach((node, disk) -> {
+        Set<String> healthy = new HashSet<>(reports.recentlyReady());
+        healthy.removeAll(mesh.suspected());
+        reports.disks().current().forEach((node, disk) -> {
             if (disk.state() != DiskStatus.State.WORKING) {
                 healthy.remove(node);
             }
         });
-        Set<String> voters = parts.ensemble().get().stream()
+        Set<String> voters = state.voters().view().stream()
                 .flatMap(view -> view.count(Set.of(), 0).seats().stream())
                 .map(VoterCount.Seat::node)
                 .collect(Collectors.toSet());
@@ -123,12 +111,12 @@ final class StallGuard {
                 decision.state(),
                 labels(decision),
                 oldestEssential(seen.oldestCalls()),
-                parts.disk().recentSyncs(),
+                state.disk().recentSyncs(),
                 leaderEpoch);
-        parts.reports().disks().put(self, status);
+        reports.disks().put(self, status);
         // The measured times differ in nearly every report, so they do not count as a change.
-        if (reportSchedule.isDue(List.of(decision, leaderEpoch), parts.mesh().reachable())) {
-            parts.mesh().sendUrgentToAll(DiskReports.SERVICE, status.encode());
+        if (reportSchedule.isDue(List.of(decision, leaderEpoch), mesh.reachable())) {
+            mesh.sendUrgentToAll(DiskReports.SERVICE, status.encode());
         }
     }
 
