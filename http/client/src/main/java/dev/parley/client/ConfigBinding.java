@@ -1,5 +1,6 @@
 package dev.parley.client;
 
+import dev.parley.client.BindingState.Applied;
 import dev.parley.client.ParleyException.Outcome;
 import dev.parley.client.config.BindingCache;
 import dev.parley.client.config.BoundState;
@@ -21,7 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -52,19 +53,9 @@ public final class ConfigBinding<T> implements AutoCloseable {
     private final InstanceSession<BoundState> session;
 
     private final ExitHook exitHook = new ExitHook(this::reportExit);
-
-    /** The thread for health checks exists only during roll-outs. */
-    private final AtomicBoolean isChecking = new AtomicBoolean();
-
-    private volatile @Nullable Applied<T> applied;
-    private volatile boolean closed;
     private final List<Predicate<? super T>> healthChecks = new CopyOnWriteArrayList<>();
-
-    /** The version that the callback is being given, or else the one in use. */
-    private volatile @Nullable ConfigVersion inUse;
-
-    /** A version that {@link #reject} has rejected after the program had accepted it. */
-    private volatile @Nullable ConfigVersion failedLate;
+    private final AtomicReference<BindingState<T>> shared =
+            new AtomicReference<>(new BindingState<>(null, null, null, false, false));
 
     // The remaining fields belong to the thread that starts the binding, and then to the one that follows the changes.
 
@@ -87,10 +78,6 @@ public final class ConfigBinding<T> implements AutoCloseable {
 
     /** The warnings about the last offer, which are logged only when they change. */
     private List<String> warnings = List.of();
-
-    /** @param version null if the state comes from the cache */
-    private record Applied<T>(
-            T value, BoundState state, @Nullable ConfigVersion version) {}
 
     private ConfigBinding(
             BindingSource source,
@@ -174,7 +161,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
      * @return false if the binding has no value of an unfinished roll-out, in which case nothing happens
      */
     public boolean reject(String reason) {
-        return rejectLate(inUse, reasons.of(new IllegalStateException(reason)));
+        return rejectLate(current().inUse(), reasons.of(new IllegalStateException(reason)));
     }
 
     /**
@@ -182,9 +169,9 @@ public final class ConfigBinding<T> implements AutoCloseable {
      * pending restarts also restores the cache to what it held before the start.
      */
     public void rejectStart(String reason) {
-        closed = true;
+        shared.updateAndGet(BindingState::closed);
         cache.startFailed();
-        ConfigVersion version = inUse;
+        ConfigVersion version = current().inUse();
         if (version != null) {
             session.rejected(version, reasons.of(new IllegalStateException(reason)));
         }
@@ -194,7 +181,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
     /** Ends the updates, and tells unfinished roll-outs that this instance leaves. The value stays. */
     @Override
     public void close() {
-        closed = true;
+        shared.updateAndGet(BindingState::closed);
         leave();
         session.close(requests.reportTimeout());
         account.close();
@@ -204,7 +191,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
     }
 
     private void leave() {
-        ConfigVersion version = inUse;
+        ConfigVersion version = current().inUse();
         if (ExitObserver.isStopRequested()) {
             session.leaveOrderly();
             return;
@@ -218,7 +205,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
     }
 
     private void reportExit() {
-        closed = true;
+        shared.updateAndGet(BindingState::closed);
         leave();
         try {
             session.reopen();
@@ -236,12 +223,16 @@ public final class ConfigBinding<T> implements AutoCloseable {
         }
     }
 
+    private BindingState<T> current() {
+        return Objects.requireNonNull(shared.get());
+    }
+
     private Applied<T> applied() {
-        return Objects.requireNonNull(applied);
+        return Objects.requireNonNull(current().applied());
     }
 
     private boolean hasStarted() {
-        return applied != null;
+        return current().applied() != null;
     }
 
     private void startThread(String purpose, Runnable task) {
@@ -331,8 +322,9 @@ public final class ConfigBinding<T> implements AutoCloseable {
 
     private void follow() {
         try {
-            while (!closed) {
-                if (session.isOnTrial() && !isChecking.getAndSet(true)) {
+            while (!current().isClosed()) {
+                if (session.isOnTrial()
+                        && !shared.getAndUpdate(now -> now.withChecking(true)).isChecking()) {
                     startThread("health", this::checkHealth);
                 }
                 boolean needsRecovery = isDirty || toRetry.isPresent();
@@ -343,13 +335,13 @@ public final class ConfigBinding<T> implements AutoCloseable {
                     recover();
                     continue;
                 }
-                Optional<Offer<BoundState>> offer = closed ? Optional.empty() : session.take();
+                Optional<Offer<BoundState>> offer = current().isClosed() ? Optional.empty() : session.take();
                 if (offer.isPresent()) {
                     update(offer.get());
-                } else if (!closed && mustRevert()) {
+                } else if (current().mustRevert()) {
                     // The cluster is unreachable, or the program has refused what it got in place of the rejected
                     // value.
-                    failedLate = null;
+                    shared.updateAndGet(now -> now.withFailedLate(null));
                     standingRefusal = Optional.empty();
                     fallBack("reverting to", "the value of a roll-out was rejected");
                 }
@@ -383,12 +375,8 @@ public final class ConfigBinding<T> implements AutoCloseable {
     }
 
     private boolean hasWork() {
-        return closed || session.hasOffer() || mustRevert() || (session.isOnTrial() && !isChecking.get());
-    }
-
-    private boolean mustRevert() {
-        ConfigVersion failed = failedLate;
-        return failed != null && failed == applied().version();
+        BindingState<T> now = current();
+        return now.isClosed() || session.hasOffer() || now.mustRevert() || (session.isOnTrial() && !now.isChecking());
     }
 
     private void update(Offer<BoundState> offer) {
@@ -410,7 +398,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
         } else if (!isUpdate
                 && !isDirty
                 && offer.config().fragments().equals(applied().state().fragments())) {
-            applied = new Applied<>(get(), applied().state(), offer.version());
+            shared.updateAndGet(now -> now.withApplied(get(), applied().state(), offer.version()));
             accept(offer);
         } else {
             try {
@@ -453,15 +441,15 @@ public final class ConfigBinding<T> implements AutoCloseable {
 
     /** Gives the program an offer, and reports the result. Throws whatever the type or the program throws to refuse it. */
     private void tryOut(Offer<BoundState> offer) {
-        ConfigVersion former = inUse;
         retryDelay = RETRY_DELAY_MIN;
         seen = offer.config();
         standingRefusal = Optional.empty();
+        ConfigVersion former =
+                shared.getAndUpdate(now -> now.withInUse(offer.version())).inUse();
         try {
-            inUse = offer.version();
             applyState(offer.config(), offer.version());
         } catch (RuntimeException | Error refusal) {
-            inUse = former;
+            shared.updateAndGet(now -> now.withInUse(former));
             String reason = reasons.of(refusal);
             String message = "rejected revision " + offer.config().revision() + " of " + source.name() + ": " + reason;
             LOG.log(Level.WARNING, message, reasons.hasNoSecrets() ? refusal : null);
@@ -507,8 +495,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
         if (!hasStarted()) {
             starts.ifPresent(tracker -> tracker.started(state, isStable(version)));
         }
-        applied = new Applied<>(value, state, version);
-        inUse = version;
+        shared.updateAndGet(now -> now.withApplied(value, state, version));
     }
 
     private void callBack(T value) {
@@ -520,7 +507,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
                         String reason = "the callback has not returned after " + SLOW_CALLBACK.toSeconds() + " s";
                         // The first callback may include the whole start of the program.
                         LOG.log(
-                                applied == null ? Level.DEBUG : Level.WARNING,
+                                hasStarted() ? Level.WARNING : Level.DEBUG,
                                 "cannot update " + source.name() + ": " + reason);
                         session.delayed(reason);
                     }
@@ -536,7 +523,6 @@ public final class ConfigBinding<T> implements AutoCloseable {
 
     /** Caches before it reports, so that a program restarts with at least the revision that the cluster shows as applied. */
     private void accept(Offer<BoundState> offer) {
-        inUse = offer.version();
         toRetry = Optional.empty();
         // A value that is still being rolled out may yet fail, so a restart must not fall back to it.
         if (offer.version().isStable()) {
@@ -551,17 +537,17 @@ public final class ConfigBinding<T> implements AutoCloseable {
     }
 
     private boolean rejectLate(@Nullable ConfigVersion version, String reason) {
-        if (version == null || version.isStable() || closed) {
+        if (version == null || version.isStable() || current().isClosed()) {
             return false;
         }
         LOG.log(Level.WARNING, "rejected the value of a roll-out for " + source.name() + ": " + reason);
         session.rejected(version, reason);
         try {
-            session.await(() -> closed || session.undelivered().isEmpty(), requests.reportTimeout());
+            session.await(() -> current().isClosed() || session.undelivered().isEmpty(), requests.reportTimeout());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
-        failedLate = version;
+        shared.updateAndGet(now -> now.withFailedLate(version));
         session.changed();
         return true;
     }
@@ -573,7 +559,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
                 Applied<T> checked = applied();
                 Optional<String> failure = healthFailure(checked.value());
                 // A check may fail while the callback is putting the next value into use.
-                failures = failure.isPresent() && checked.version() == inUse ? failures + 1 : 0;
+                failures = failure.isPresent() && checked.version() == current().inUse() ? failures + 1 : 0;
                 if (checked.version() != null) {
                     session.checked(checked.version(), failure.isEmpty());
                 }
@@ -587,7 +573,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
         } catch (InterruptedException interrupted) {
             close();
         }
-        isChecking.set(false);
+        shared.updateAndGet(now -> now.withChecking(false));
         session.changed();
     }
 
