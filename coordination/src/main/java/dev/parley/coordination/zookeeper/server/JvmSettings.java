@@ -27,7 +27,8 @@ public final class JvmSettings {
 
     /**
      * Without these, acknowledged writes can be lost; a -D on the command line does not change them. {@link DurableSnapLog} pads the logs
-     * itself, and must know when a new one begins. A member that once copied a snapshot has a gap in its logs, so no follower gets them.
+     * itself, and must know when a new one begins. A member that once copied a snapshot has a gap in its logs, so no follower gets them
+     * (ZOOKEEPER-2846).
      */
     private static final Map<String, String> SAFETY = Map.of(
             "jute.maxbuffer", Integer.toString(PACKET_BYTES_MAX),

@@ -11,7 +11,6 @@ import dev.parley.coordination.TestConnections;
 import dev.parley.coordination.TestServers;
 import dev.parley.coordination.zookeeper.connection.Ensemble;
 import dev.parley.coordination.zookeeper.connection.EnsembleConnection;
-import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -84,12 +83,6 @@ final class EnsembleTest {
         }
     }
 
-    private static ZooKeeperServer internalsOf(EmbeddedZooKeeper server) throws ReflectiveOperationException {
-        Field field = ServingMember.class.getDeclaredField("zooKeeper");
-        field.setAccessible(true);
-        return (ZooKeeperServer) field.get(server.serving().orElseThrow());
-    }
-
     @Test
     void aMemberCountsDigestMismatchesOnlyOnceItsDataDiffers() throws Exception {
         // The member misses so much that it copies a snapshot, which replaces its tree.
@@ -101,7 +94,7 @@ final class EnsembleTest {
         EmbeddedZooKeeperTest.write(member, "same", 1);
         assertEquals(0, member.digestMismatches());
 
-        internalsOf(member).getZKDatabase().getDataTree().setData("/same0", new byte[1], 1, 0, 0);
+        ZooKeeperInternals.serverOf(member).getZKDatabase().getDataTree().setData("/same0", new byte[1], 1, 0, 0);
         EmbeddedZooKeeperTest.write(member, "different", 1);
 
         assertTrue(member.digestMismatches() > 0);
@@ -114,7 +107,7 @@ final class EnsembleTest {
                 .filter(server -> server.mode() == EmbeddedZooKeeper.Mode.LEADER)
                 .findFirst()
                 .orElseThrow();
-        ZooKeeperServer internals = internalsOf(leader);
+        ZooKeeperServer internals = ZooKeeperInternals.serverOf(leader);
         try (var log = new CapturedLog(ServingMember.class)) {
             internals.setZxid((internals.getZxid() & ~0xFFFF_FFFFL) | ServingMember.COUNTER_MAX);
             EmbeddedZooKeeperTest.write(leader, "after", 1);
