@@ -25,6 +25,7 @@ public final class TcpProxy implements AutoCloseable {
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
     private volatile boolean isolated;
     private volatile boolean blocksClients;
+    private volatile boolean blocksServer;
     private volatile long bytesUntilAction;
     private volatile Runnable action = () -> {};
 
@@ -94,6 +95,11 @@ public final class TcpProxy implements AutoCloseable {
         ended.complete(true);
     }
 
+    /** Stops reading from the server, whose writes block once the buffers are full. */
+    public void blockServer() {
+        blocksServer = true;
+    }
+
     private void accept() {
         while (!listener.isClosed()) {
             try {
@@ -117,7 +123,12 @@ public final class TcpProxy implements AutoCloseable {
             open.add(server);
             client.setTcpNoDelay(true);
             server.setTcpNoDelay(true);
-            Thread back = Thread.ofVirtual().start(() -> pump(server, client, count -> {}));
+            Thread back = Thread.ofVirtual()
+                    .start(() -> pump(server, client, count -> {
+                        if (blocksServer) {
+                            ended.join();
+                        }
+                    }));
             var leftUntilAction = new AtomicLong(bytesUntilAction);
             pump(client, server, count -> {
                 if (blocksClients) {

@@ -138,10 +138,14 @@ public final class ServingMember {
      * snapshot, and ZooKeeper limits only the time that it waits for such a follower. The follower connects again by itself.
      */
     public void dropBackloggedFollowers() {
+        dropBackloggedFollowers(QUEUED_BYTES_MAX);
+    }
+
+    void dropBackloggedFollowers(long queuedBytesMax) {
         if (zooKeeper instanceof LeaderZooKeeperServer leading && leading.getLeader() != null) {
             for (LearnerHandler follower : leading.getLeader().getLearners()) {
                 Map<String, Object> info = follower.getLearnerHandlerInfo();
-                if (info.get("queued_packets_size") instanceof Long queued && queued > QUEUED_BYTES_MAX) {
+                if (info.get("queued_packets_size") instanceof Long queued && queued > queuedBytesMax) {
                     LOG.atWarn()
                             .addKeyValue("server", info.get("sid"))
                             .addKeyValue("queued_bytes", queued)
