@@ -6,16 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.parley.coordination.TcpProxy;
 import dev.parley.coordination.TestConnections;
 import dev.parley.coordination.TestServers;
-import dev.parley.coordination.tls.NodeCertificates;
-import dev.parley.coordination.tls.TestCertificate;
 import dev.parley.coordination.tls.TlsMode;
 import dev.parley.coordination.zookeeper.connection.EnsembleConnection;
 import dev.parley.coordination.zookeeper.server.EmbeddedZooKeeper.Mode;
-import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +40,8 @@ final class SilentLeaderTest {
     void formEnsemble() throws Exception {
         JvmSettings.apply();
         propertiesWithoutTls = (Properties) System.getProperties().clone();
-        Optional<ZooKeeperTls> tls = Optional.of(writeCertificates());
+        Optional<ZooKeeperTls> tls =
+                Optional.of(new ZooKeeperTls(TlsMode.PREFER, ZooKeeperCertificates.write(directory)));
         List<EmbeddedConfig> configs = TestServers.ensemble(directory, 3);
         configs.getFirst().peers().forEach(peer -> proxies.add(TcpProxy.to(peer.quorumPort())));
         for (EmbeddedConfig config : configs) {
@@ -63,21 +58,6 @@ final class SilentLeaderTest {
     private EmbeddedConfig.Peer proxied(EmbeddedConfig.Peer peer) {
         return new EmbeddedConfig.Peer(
                 peer.id(), peer.host(), proxies.get(peer.id() - 1).port(), peer.electionPort());
-    }
-
-    private ZooKeeperTls writeCertificates() throws Exception {
-        Path folder = Files.createDirectory(directory.resolve("tls"));
-        TestCertificate authority = TestCertificate.root("nodes", 2);
-        // Servers must accept each other although the certificate does not name the address that they use.
-        TestCertificate node = authority.issue("node", TestCertificate.Usage.NODE, 1, "node.example");
-        Files.writeString(folder.resolve(NodeCertificates.NODES_FILE), authority.pem());
-        KeyStore keys = KeyStore.getInstance("JKS");
-        keys.load(null, null);
-        keys.setKeyEntry("node", node.keys().getPrivate(), new char[0], new Certificate[] {node.certificate()});
-        try (OutputStream file = Files.newOutputStream(folder.resolve(ZooKeeperTls.KEY_STORE))) {
-            keys.store(file, new char[0]);
-        }
-        return new ZooKeeperTls(TlsMode.PREFER, folder);
     }
 
     @AfterEach
