@@ -50,7 +50,7 @@ final class HeapSizer {
         Thread.ofPlatform().daemon().name("heap-sizer").start(() -> find().ifPresent(HeapSizer::watch));
     }
 
-    private static Optional<HeapSizer> find() {
+    static Optional<HeapSizer> find() {
         return ManagementFactory.getGarbageCollectorMXBeans().stream()
                 .filter(collector -> collector.getName().equals("Copy"))
                 .findFirst()
@@ -80,7 +80,7 @@ final class HeapSizer {
         }
     }
 
-    private HeapPolicy.Sample sample() {
+    HeapPolicy.Sample sample() {
         return new HeapPolicy.Sample(
                 System.nanoTime(),
                 old.getUsage().getUsed(),
@@ -90,7 +90,7 @@ final class HeapSizer {
                 TimeUnit.MILLISECONDS.toNanos(youngCollector.getCollectionTime()));
     }
 
-    private void perform(HeapPolicy.Action action) {
+    void perform(HeapPolicy.Action action) {
         HeapPolicy.Sample before = sample();
         // What will survive is not known yet. Assuming too little would make the heap much too large.
         long survivingMax = before.oldBytes() + survivor.getUsage().getUsed();
