@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.eclipse.jetty.client.HttpClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -93,6 +96,27 @@ class OutgoingPostTest {
         try (var server = listen()) {
             var unused = serve(server, answer, true);
             return send(opened.isEmpty() ? post(except(Set.of())) : opened.getLast(), server, "", bodyBytesMax);
+        }
+    }
+
+    /** Jetty clears the buffer of a failed response too late, which would erase another response that has reused the buffer. */
+    @Test
+    void noResponsePassesThroughABufferThatJettyReuses() throws Exception {
+        String body = "response".repeat(100);
+        for (int i = 0; i < 3; i++) {
+            assertEquals("200 " + body, read("HTTP/1.1 200 OK\r\nContent-Length: 800\r\n\r\n" + body, 1_000));
+        }
+        Field field = OutgoingPost.class.getDeclaredField("client");
+        field.setAccessible(true);
+        var jetty = (HttpClient) field.get(opened.getLast());
+
+        for (boolean direct : List.of(true, true, true, false, false, false)) {
+            ByteBuffer next = jetty.getByteBufferPool()
+                    .acquire(jetty.getResponseBufferSize(), direct)
+                    .getByteBuffer();
+            String content =
+                    StandardCharsets.ISO_8859_1.decode(next.duplicate().clear()).toString();
+            assertFalse(content.contains(body), "direct: " + direct);
         }
     }
 
