@@ -63,6 +63,7 @@ public final class DevCommand implements Runnable {
     public void run() {
         JvmSettings.preload();
         flags.warnOfSecrets(terminal.err());
+        UnknownJvmOptions.warn(terminal.environment(), terminal.err());
         Map<Setting, String> defaults = new EnumMap<>(DEFAULTS);
         Optional<SecureNodes> security = secure ? Optional.of(SecureNodes.in(dataDirectory())) : Optional.empty();
         security.map(SecureNodes::settings).ifPresent(defaults::putAll);

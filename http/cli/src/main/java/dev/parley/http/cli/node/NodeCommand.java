@@ -71,6 +71,7 @@ public final class NodeCommand implements Runnable {
     public void run() {
         JvmSettings.preload();
         flags.warnOfSecrets(terminal.err());
+        UnknownJvmOptions.warn(terminal.environment(), terminal.err());
         join = join.isEmpty() || join.contains("://") ? join : "http://" + join;
         NodeConfig config = join.isEmpty() ? configured() : joined();
         HeapSizer.start();
