@@ -53,6 +53,7 @@ final class ZooKeeperTlsTest {
     /** Some of Parley's settings equal ZooKeeper's defaults, and have an effect only against properties like these. */
     private static final Map<String, String> OVERRIDDEN = Map.of(
             "zookeeper.serverCnxnFactory", NIOServerCnxnFactory.class.getName(),
+            "zookeeper.clientCnxnSocket", "org.apache.zookeeper.ClientCnxnSocketNIO",
             "zookeeper.ssl.clientAuth", "none",
             "zookeeper.ssl.quorum.protocol", "TLSv1.2",
             "zookeeper.ssl.keyStore.type", "PEM",
