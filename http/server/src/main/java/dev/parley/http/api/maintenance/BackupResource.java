@@ -21,14 +21,17 @@ import dev.parley.store.chat.ChatCheckpoint;
 import dev.parley.store.chat.ChatExtent;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.config.ConfigLevel;
+import dev.parley.store.data.MapView;
 import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.table.Checkpoint;
 import dev.parley.store.table.MaintenanceLock.Permit;
+import dev.parley.store.view.ClusterState;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,15 +46,18 @@ public final class BackupResource implements Resource {
 
     private final Checkpoints checkpoints;
     private final Chat chat;
+    private final OptionalInt formatLevelMax;
     private final Environment ambient;
     private final BackupLogResource log;
     private final DownloadSlots slots = new DownloadSlots(1);
 
-    public BackupResource(String cluster, Checkpoints checkpoints, Chat chat, Environment ambient) {
+    public BackupResource(
+            String cluster, Checkpoints checkpoints, Chat chat, OptionalInt formatLevelMax, Environment ambient) {
         this.cluster = cluster;
 
         this.checkpoints = checkpoints;
         this.chat = chat;
+        this.formatLevelMax = formatLevelMax;
         this.ambient = ambient;
         this.log = new BackupLogResource(ambient);
     }
@@ -113,8 +119,7 @@ public final class BackupResource implements Resource {
         boolean takesChat;
         try (OpenRead read = level.open(request.replica())) {
             least = read.view().position();
-            // A new cluster accepts chat before its leader has raised the format level.
-            takesChat = ConfigLevel.isSupportedByAllMembers(read.view(), EntryCodec.LEVEL_OF_LASTING_CHAT);
+            takesChat = allowsChat(read.view());
             answer = read.markLevel(Answer.of(200));
         }
         Checkpoint checkpoint = checkpoints
@@ -138,6 +143,13 @@ public final class BackupResource implements Resource {
             checkpoint.close();
             throw failure;
         }
+    }
+
+    /** A new cluster accepts chat before its nodes have announced their format levels, and before its leader has raised the level. */
+    private boolean allowsChat(MapView view) {
+        int level = EntryCodec.LEVEL_OF_LASTING_CHAT;
+        return ClusterState.formatLevel(view) >= level
+                || (formatLevelMax.orElse(level) >= level && ConfigLevel.isSupportedByAllMembers(view, level));
     }
 
     private final class Copy implements Answer.Stream {
