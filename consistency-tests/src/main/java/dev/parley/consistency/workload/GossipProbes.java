@@ -206,7 +206,7 @@ final class GossipProbes {
                 .size();
     }
 
-    /** Only a cut-off node of three tells a majority from one peer, so this probe also runs during faults. */
+    /** On three nodes, acks=majority differs from the default only at a cut-off node, so this probe also runs during faults. */
     private static void majorityAcks(ProbeSession probe) {
         // The chat may not know yet of a node that has just joined.
         int required = Math.min(members(probe), 3) / 2 + 1;

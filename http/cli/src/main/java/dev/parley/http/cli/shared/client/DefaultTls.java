@@ -46,7 +46,7 @@ public final class DefaultTls {
         }
     }
 
-    /** The command line does not show these files, so the message names the variable that does. */
+    /** These files come from environment variables rather than flags, so the message names the variable. */
     private static CommandFailure withVariable(IOException unreadable, Map<String, String> environment) {
         CommandFailure failure = FileFailure.of(unreadable);
         Optional<Path> failed = unreadable instanceof FileSystemException named
