@@ -10,9 +10,9 @@ import dev.parley.http.etcd.message.MemberListRequest;
 import dev.parley.http.etcd.message.MemberRequest;
 import dev.parley.http.etcd.message.MembersResponse;
 import dev.parley.store.command.MemberCommand;
+import dev.parley.store.replica.LevelWait;
 import dev.parley.store.replica.Replica.Refusal;
 import dev.parley.store.storage.StateView;
-import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Members;
 
 /** The service {@code Cluster}. What etcd calls a learner is a member without a vote. */
@@ -69,11 +69,10 @@ record MemberCalls(EtcdNode node, StateAccess store, Headers headers) {
     }
 
     private void change(VoterChange change, CallScope scope) {
-        try (StateView view = store.open(true, scope)) {
-            if (ClusterState.formatLevel(view) < Voters.FORMAT_LEVEL_MIN) {
-                throw EtcdFailure.of(Refusal.UPGRADE_UNFINISHED);
-            }
-        }
+        LevelWait.await(node.replica(), Voters.FORMAT_LEVEL_MIN, scope.timeout())
+                .ifPresent(why -> {
+                    throw EtcdFailure.of(why);
+                });
         switch (voters().change(change, scope.timeout())) {
             case ChangeResult.Committed committed -> {}
             case ChangeResult.Refused(String reason) -> throw EtcdFailure.of(Code.FAILED_PRECONDITION, reason);

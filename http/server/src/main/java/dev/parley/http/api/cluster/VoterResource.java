@@ -17,9 +17,8 @@ import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.store.data.MapView;
+import dev.parley.store.replica.LevelWait;
 import dev.parley.store.replica.Replica;
-import dev.parley.store.replica.Replica.Refusal;
-import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Members;
 import io.javalin.http.Context;
 import java.time.Duration;
@@ -114,10 +113,10 @@ public final class VoterResource implements Resource {
             change.promoted().ifPresent(node -> requireMember(read.view(), node));
             // A voter keeps its seat when its registration is removed.
             change.demoted().filter(node -> !votes(node)).ifPresent(node -> requireMember(read.view(), node));
-            if (ClusterState.formatLevel(read.view()) < Voters.FORMAT_LEVEL_MIN) {
-                throw Outcomes.refusal(Refusal.UPGRADE_UNFINISHED);
-            }
         }
+        LevelWait.await(request.replica(), Voters.FORMAT_LEVEL_MIN, left).ifPresent(why -> {
+            throw Outcomes.refusal(why);
+        });
         switch (facts.voters().change(change, left)) {
             case ChangeResult.Committed committed -> {}
             case ChangeResult.Refused(String reason) ->

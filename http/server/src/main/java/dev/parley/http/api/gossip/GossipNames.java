@@ -10,6 +10,7 @@ import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.data.Claimant;
+import dev.parley.store.replica.LevelWait;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.LimitCheck;
@@ -20,11 +21,6 @@ import java.util.List;
 /** What channels and chat rooms have in common: their number is limited, and deleting one frees its name. */
 public final class GossipNames {
     private GossipNames() {}
-
-    /** Whether this node knows that all members support reserves and deletions. */
-    public static boolean isUpgraded(Replica replica) {
-        return hasLevel(replica, EntryCodec.LEVEL_OF_RESERVES);
-    }
 
     /** Whether this node knows that the cluster has reached a format level. */
     public static boolean hasLevel(Replica replica, int level) {
@@ -55,12 +51,10 @@ public final class GossipNames {
         ApiRequest request = ApiRequest.of(ctx);
         String name = ResourceNames.ofPath(ctx.pathParam("id"));
         Duration timeout = request.params(List.of("timeout")).timeout();
-        if (!isUpgraded(request.replica())) {
-            throw Outcomes.refusal(
-                    request.replica().status().staleReady()
-                            ? Replica.Refusal.UPGRADE_UNFINISHED
-                            : Replica.Refusal.NOT_READY);
-        }
+        LevelWait.await(request.replica(), EntryCodec.LEVEL_OF_RESERVES, timeout)
+                .ifPresent(why -> {
+                    throw Outcomes.refusal(why);
+                });
         return switch (deletions.delete(name, timeout)) {
             case DELETED -> Answer.of(204);
             case TOO_MANY -> throw Outcomes.limitReached(deletions.limit());
