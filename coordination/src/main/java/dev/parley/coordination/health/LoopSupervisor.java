@@ -60,8 +60,13 @@ public final class LoopSupervisor implements AutoCloseable {
     public Executor part(String name) {
         return loop -> {
             begins(name);
-            Thread.ofPlatform().daemon().name(name).start(() -> run(name, loop));
+            startUnlisted(name, loop);
         };
+    }
+
+    /** Runs a loop that {@link #look} lists only after its first crash, because a healthy node's list of subsystems is released. */
+    public void startUnlisted(String name, Runnable loop) {
+        Thread.ofPlatform().daemon().name(name).start(() -> run(name, loop));
     }
 
     private void run(String name, Runnable loop) {

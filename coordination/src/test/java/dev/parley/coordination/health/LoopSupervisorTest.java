@@ -117,6 +117,20 @@ final class LoopSupervisorTest {
     }
 
     @Test
+    void anUnlistedLoopIsRestartedAndListedAfterItsFirstCrash() {
+        Part upkeep = new Part();
+        parts.startUnlisted("upkeep", upkeep);
+        await().until(() -> upkeep.begun.get() == 1);
+        assertEquals(new Seen(Map.of(), List.of()), parts.look());
+
+        upkeep.happening.add(new IllegalStateException("first"));
+
+        await().until(() -> upkeep.begun.get() == 2);
+        var crash = new Crash("upkeep", "java.lang.IllegalStateException: first");
+        assertEquals(new Seen(Map.of("upkeep", true), List.of(crash)), parts.look());
+    }
+
+    @Test
     void afterTheEndNothingIsStartedAgain() throws InterruptedException {
         AtomicInteger begun = new AtomicInteger();
         CountDownLatch mayCrash = new CountDownLatch(1);

@@ -209,7 +209,7 @@ final class NodeAssembly {
                 () -> environment.ids().get().toString(),
                 environment.epochMillis()));
         AuditRoots auditRoots = new AuditRoots(audit, runtime.replica(), id);
-        startUnsupervisedLoops(state, auditRoots);
+        startEarlyLoops(state, auditRoots);
         CompletableFuture<ParleyHttp> http = new CompletableFuture<>();
         NodeMonitor monitor = runtime.own(monitor(state, http));
         monitor.start();
@@ -236,19 +236,14 @@ final class NodeAssembly {
         }
     }
 
-    /**
-     * The supervisor neither restarts these loops nor lists them among the subsystems, so each must handle its own failures. They end with
-     * the stop signal. A new loop belongs in {@link NodeRuntime#loops} instead.
-     */
-    private void startUnsupervisedLoops(NodeState state, AuditRoots auditRoots) {
+    private void startEarlyLoops(NodeState state, AuditRoots auditRoots) {
         StopSignal stop = runtime.stop();
         var stallGuard = new StallGuard(state);
         NodeDirectory directory = state.setup().directory();
-        Thread.ofPlatform().daemon().name("stall-guard").start(() -> stallGuard.run(stop));
-        Thread.ofPlatform().daemon().name("permissions").start(() -> directory.keepPrivate(stop));
-        Exposure exposure = state.exposure();
-        Thread.ofVirtual().name("exposure").start(stop.retryingOnDamage(() -> exposure.remind(stop)));
-        Thread.ofVirtual().name("audit-roots").start(() -> auditRoots.run(stop::of));
+        runtime.loops().startUnlisted("stall-guard", () -> stallGuard.run(stop));
+        runtime.loops().startUnlisted("permissions", () -> directory.keepPrivate(stop));
+        runtime.loops().startUnlisted("exposure", () -> state.exposure().remind(stop));
+        runtime.loops().startUnlisted("audit-roots", () -> auditRoots.run(stop::of));
     }
 
     private ProcessParts openProcesses(NodeState state, OutgoingPost outgoing) {
@@ -293,7 +288,7 @@ final class NodeAssembly {
                                 mesh.reachable().size(), mesh.peers().size()));
     }
 
-    /** Starts the loops that need the tables. The scrub is not supervised either. */
+    /** Starts the loops that need the tables. */
     private void startUpkeep(NodeState state) {
         ClusterAccess cluster = state.setup().cluster();
         StatusBoard board = state.board();
@@ -304,7 +299,7 @@ final class NodeAssembly {
                 board.events(),
                 runtime.stop());
         Duration interval = config.storage().scrubInterval();
-        Thread.ofPlatform().daemon().name("scrub").start(() -> scrub.run(interval));
+        runtime.loops().startUnlisted("scrub", () -> scrub.run(interval));
         cluster.tls().ifPresent(ours -> follow(ours, cluster, board.events()));
         config.voters()
                 .map(settings -> new VoterAutopilot(settings, state.voters(), runtime.replica(), environment.nanos()))
