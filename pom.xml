@@ -112,6 +112,10 @@
         <version>${nimbus.version}</version>
       </dependency>
       <dependency>
+        <!--
+          Version 2.0.8, the newest for Jackson 2, changes what stored schemas report. It shifts the placeholders in a schema's own
+          "message" by one, so that "at most {1}" is no longer filled in, and it lists other violations for "dependencies" and "minContains".
+        -->
         <groupId>com.networknt</groupId>
         <artifactId>json-schema-validator</artifactId>
         <version>1.5.9</version>

@@ -79,6 +79,13 @@ final class ConfigCheckerTest {
         assertEquals(1, rules("{\"type\":\"string\"}", "null").size());
     }
 
+    /** Stored schemas rely on the library's numbering of the placeholders. */
+    @Test
+    void theMessageOfASchemaGetsTheLocationAndTheLimit() {
+        String schema = "{\"maximum\":3,\"message\":{\"maximum\":\"{0} may be at most {1}\"}}";
+        assertEquals(List.of("$ may be at most 3"), rules(schema, "4"));
+    }
+
     @Test
     void aSchemaThatRefersToItselfForEverIsAFault() {
         assertEquals(1, rules("{\"$ref\":\"#\"}", "1").size());
