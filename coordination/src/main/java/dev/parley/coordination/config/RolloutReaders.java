@@ -11,11 +11,13 @@ import dev.parley.store.rollout.ClientMap;
 import dev.parley.store.rollout.ConfigClient;
 import dev.parley.store.rollout.TrialStatus;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -51,10 +53,13 @@ public final class RolloutReaders implements ClientMap.Reader {
     /** @param session empty for a client that reports only once */
     private record Seen(long rollout, String client, String session, int target, boolean isHidden) {}
 
+    /** The clients of one command. */
+    private record Batch(Group group, List<Seen> clients) {}
+
     private final Replica replica;
     private final Executor later = CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS);
     private final Set<Seen> seen = ConcurrentHashMap.newKeySet();
-    private final Map<Group, Set<Seen>> waiting = new LinkedHashMap<>();
+    private final SequencedMap<Group, Set<Seen>> waiting = new LinkedHashMap<>();
     private final AtomicLong seenBytes = new AtomicLong();
     private boolean sending;
 
@@ -97,43 +102,48 @@ public final class RolloutReaders implements ClientMap.Reader {
     }
 
     private synchronized void add(Group group, List<Seen> clients) {
-        waiting.computeIfAbsent(group, absent -> new HashSet<>()).addAll(clients);
+        waiting.computeIfAbsent(group, absent -> new LinkedHashSet<>()).addAll(clients);
     }
 
-    /** Sends one command for each waiting group, so that hundreds of targets do not take turns. */
-    private void sendNext() {
-        Map<Group, List<Seen>> round = new LinkedHashMap<>();
-        synchronized (this) {
-            if (sending || waiting.isEmpty()) {
-                return;
+    /**
+     * Takes the commands of one round from the groups in turn. A large fleet must be recorded within a few rounds, because an instance that
+     * polls again before that makes a write of its own, and a rejection would queue behind thousands of those writes.
+     */
+    private synchronized List<Batch> takeRound() {
+        List<Batch> round = new ArrayList<>();
+        while (!sending && !waiting.isEmpty() && round.size() < COMMANDS_AT_ONCE_MAX) {
+            Map.Entry<Group, Set<Seen>> next = waiting.pollFirstEntry();
+            List<Seen> clients =
+                    next.getValue().stream().limit(Limits.LABELS_MAX).toList();
+            clients.forEach(next.getValue()::remove);
+            if (!next.getValue().isEmpty()) {
+                waiting.putLast(next.getKey(), next.getValue());
             }
-            sending = true;
-            waiting.entrySet().stream()
-                    .limit(COMMANDS_AT_ONCE_MAX)
-                    .forEach(next -> round.put(
-                            next.getKey(),
-                            next.getValue().stream().limit(Limits.LABELS_MAX).toList()));
-            round.forEach((group, clients) -> waiting.computeIfPresent(group, (same, all) -> {
-                clients.forEach(all::remove);
-                return all.isEmpty() ? null : all;
-            }));
+            round.add(new Batch(next.getKey(), clients));
         }
+        sending |= !round.isEmpty();
+        return round;
+    }
+
+    private void sendNext() {
+        List<Batch> round = takeRound();
         var open = new AtomicInteger(round.size());
         var hasFailed = new AtomicBoolean();
-        round.forEach((group, clients) -> replica.submit(Submission.of(command(group, clients)), TIMEOUT, result -> {
-            if (!(result instanceof Result.Decided)) {
-                add(group, clients);
-                hasFailed.set(true);
-            }
-            if (open.decrementAndGet() > 0) {
-                return;
-            }
-            if (hasFailed.get()) {
-                later.execute(this::done);
-            } else {
-                done();
-            }
-        }));
+        round.forEach(
+                batch -> replica.submit(Submission.of(command(batch.group(), batch.clients())), TIMEOUT, result -> {
+                    if (!(result instanceof Result.Decided)) {
+                        add(batch.group(), batch.clients());
+                        hasFailed.set(true);
+                    }
+                    if (open.decrementAndGet() > 0) {
+                        return;
+                    }
+                    if (hasFailed.get()) {
+                        later.execute(this::done);
+                    } else {
+                        done();
+                    }
+                }));
     }
 
     private static RolloutCommand command(Group group, List<Seen> clients) {

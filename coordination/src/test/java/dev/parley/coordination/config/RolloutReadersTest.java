@@ -5,12 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.rollout.ConfigClient;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 final class RolloutReadersTest {
     private final RolloutReaders readers = new RolloutReaders(replicaThatAcceptsEverything());
+    private final List<Consumer<Replica.Result>> unanswered = new ArrayList<>();
+    private boolean holdsAnswers;
     private int commands;
 
     @SuppressWarnings("unchecked")
@@ -18,9 +21,18 @@ final class RolloutReadersTest {
         return (Replica) Proxy.newProxyInstance(
                 Replica.class.getClassLoader(), new Class<?>[] {Replica.class}, (proxy, submit, arguments) -> {
                     commands++;
-                    ((Consumer<Replica.Result>) arguments[2]).accept(new Replica.Result.Decided(null, commands));
+                    unanswered.add((Consumer<Replica.Result>) arguments[2]);
+                    if (!holdsAnswers) {
+                        answerRound();
+                    }
                     return null;
                 });
+    }
+
+    private void answerRound() {
+        var round = List.copyOf(unanswered);
+        unanswered.clear();
+        round.forEach(answered -> answered.accept(new Replica.Result.Decided(null, commands)));
     }
 
     /** Each client has a name of the greatest length. */
@@ -36,6 +48,20 @@ final class RolloutReadersTest {
         read(0, 10_000);
 
         assertEquals(10_000, commands);
+    }
+
+    @Test
+    void aLargeFleetIsRecordedInAFewBoundedRounds() {
+        holdsAnswers = true;
+        read(0, 10_000);
+
+        List<Integer> commandsPerRound = new ArrayList<>();
+        while (!unanswered.isEmpty()) {
+            commandsPerRound.add(unanswered.size());
+            answerRound();
+        }
+
+        assertEquals(List.of(1, 64, 64, 29), commandsPerRound);
     }
 
     @Test
