@@ -19,6 +19,8 @@ from typing import IO
 
 TOOLS = Path(os.environ["TOOLS"])
 WRK_SCRIPT = Path(__file__).parent.parent / "load.lua"
+FSYNC_MICROS = round(float(os.environ.get("FSYNC", "0")) * 1000)
+SLOW_DISK = [str(TOOLS / "slow-fsync"), str(FSYNC_MICROS)] if FSYNC_MICROS else []
 NODES = (1, 2, 3)
 START_TIMEOUT_SECONDS = 120
 
@@ -99,7 +101,7 @@ class Cluster(ABC):
         began = time.monotonic()
         for node in nodes:
             with (self.directory / f"{node}.out").open("a") as log:
-                self.processes.append(subprocess.Popen(self.command(node), stdin=subprocess.DEVNULL, stdout=log, stderr=log))
+                self.processes.append(subprocess.Popen([*SLOW_DISK, *self.command(node)], stdin=subprocess.DEVNULL, stdout=log, stderr=log))
         for node, process in zip(nodes, self.processes[-len(nodes) :], strict=True):
             while not self.accepts_write(node):
                 if process.poll() is not None or time.monotonic() - began > START_TIMEOUT_SECONDS:

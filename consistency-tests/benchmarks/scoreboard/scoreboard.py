@@ -12,6 +12,7 @@ from statistics import geometric_mean, median
 from clusters import Cluster, Etcd, Parley, cells, create_certificates
 from resuming import report_resumed_watches
 from scaling import report_fan_out, report_further_nodes, report_idle_watches
+from single import report_single_requests
 from steady import SITUATIONS, report_steady_traffic
 
 WARMUP = float(os.environ.get("WARMUP", "20"))
@@ -129,7 +130,7 @@ def run(parley: Parley, clusters: list[Cluster], chosen: list[str]) -> bool:
 
 def choose(arguments: list[str]) -> list[str]:
     """Replaces the groups by their loads, and refuses what cannot be measured."""
-    if alone := {"nodes", "resume"} & set(arguments):
+    if alone := {"nodes", "resume", "single"} & set(arguments):
         if SECURE or len(arguments) > 1:
             sys.exit(f"{min(alone)} needs a cluster of its own, so it cannot be combined with other names or with SECURE")
         return arguments
@@ -160,6 +161,9 @@ def main() -> int:
         try:
             if chosen == ["nodes"]:
                 report_further_nodes(parley, WARMUP, WINDOW, ROUNDS)
+                return 0
+            if chosen == ["single"]:
+                report_single_requests(clusters, STEADY_WARMUP, ROUNDS)
                 return 0
             if chosen == ["resume"]:
                 return 0 if report_resumed_watches(parley, ROUNDS) else 1
