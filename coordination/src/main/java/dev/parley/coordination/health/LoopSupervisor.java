@@ -64,7 +64,7 @@ public final class LoopSupervisor implements AutoCloseable {
         };
     }
 
-    /** Runs a loop that {@link #look} lists only after its first crash, because a healthy node's list of subsystems is released. */
+    /** Runs a loop that {@link #look} lists only after its first crash, because the API fixes the subsystems of a healthy node. */
     public void startUnlisted(String name, Runnable loop) {
         Thread.ofPlatform().daemon().name(name).start(() -> run(name, loop));
     }

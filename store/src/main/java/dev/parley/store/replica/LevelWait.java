@@ -18,7 +18,7 @@ public final class LevelWait {
 
     private LevelWait() {}
 
-    /** Returns why the cluster has not reached the level. The call waits only while all members support that level. */
+    /** Returns nothing once the cluster has the level, or else the refusal. An older member causes a refusal at once. */
     public static Optional<Refusal> await(Replica replica, int level, Duration timeout) {
         for (long pollsLeft = timeout.dividedBy(POLL); ; pollsLeft--) {
             Optional<StateView> newest = replica.view();
