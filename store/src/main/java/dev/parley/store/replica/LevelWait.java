@@ -5,8 +5,8 @@ import dev.parley.store.replica.Replica.Refusal;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.ClusterState;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 
 /**
  * Waits for a format level on behalf of a request that does not pass through the log. A new or upgraded cluster is ready before its leader
@@ -18,26 +18,27 @@ public final class LevelWait {
 
     private LevelWait() {}
 
-    /** Returns nothing once the cluster has the level, or else the refusal. An older member causes a refusal at once. */
-    public static Optional<Refusal> await(Replica replica, int level, Duration timeout) {
-        for (long pollsLeft = timeout.dividedBy(POLL); ; pollsLeft--) {
-            Optional<StateView> newest = replica.view();
-            if (newest.isEmpty()) {
-                return Optional.of(Refusal.NOT_READY);
-            }
-            try (StateView view = newest.get()) {
+    /**
+     * Returns the rest of the timeout once the cluster has the level. An older member causes a refusal at once.
+     *
+     * @param failure makes the exception that is thrown for a refusal
+     */
+    public static Duration await(
+            Replica replica, int level, Duration timeout, Function<Refusal, RuntimeException> failure) {
+        for (Duration left = timeout; ; left = left.minus(POLL)) {
+            try (StateView view = replica.view().orElseThrow(() -> failure.apply(Refusal.NOT_READY))) {
                 if (ClusterState.formatLevel(view) >= level) {
-                    return Optional.empty();
+                    return left;
                 }
                 if (!replica.status().staleReady()) {
-                    return Optional.of(Refusal.NOT_READY);
+                    throw failure.apply(Refusal.NOT_READY);
                 }
                 if (!ConfigLevel.isSupportedByAllMembers(view, level)) {
-                    return Optional.of(Refusal.UPGRADE_UNFINISHED);
+                    throw failure.apply(Refusal.UPGRADE_UNFINISHED);
                 }
             }
-            if (pollsLeft <= 0 || Thread.currentThread().isInterrupted()) {
-                return Optional.of(Refusal.TIMED_OUT);
+            if (left.compareTo(POLL) <= 0 || Thread.currentThread().isInterrupted()) {
+                throw failure.apply(Refusal.TIMED_OUT);
             }
             LockSupport.parkNanos(POLL.toNanos());
         }

@@ -1,18 +1,17 @@
 package dev.parley.store.replica;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.MemberCommand;
 import dev.parley.store.command.Submission;
 import dev.parley.store.replica.Replica.Refusal;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -23,23 +22,31 @@ final class LevelWaitTest {
     @AutoClose
     private final SingleNode node = SingleNode.start();
 
-    private Optional<Refusal> awaitNewestLevel(Duration timeout) {
-        return LevelWait.await(node.replica(), EntryCodec.FORMAT_LEVEL, timeout);
+    private Duration awaitNewestLevel(Duration timeout) {
+        return LevelWait.await(
+                node.replica(), EntryCodec.FORMAT_LEVEL, timeout, why -> new IllegalStateException(why.name()));
+    }
+
+    private Refusal refusalAfter(Duration timeout) {
+        return Refusal.valueOf(assertThrows(IllegalStateException.class, () -> awaitNewestLevel(timeout))
+                .getMessage());
     }
 
     @Test
-    void aRequestToANewClusterWaitsUntilTheLeaderRaisesTheLevel() {
-        var waiting = CompletableFuture.supplyAsync(() -> awaitNewestLevel(PATIENCE));
-        assertThrows(TimeoutException.class, () -> waiting.get(200, TimeUnit.MILLISECONDS));
+    void aRequestToANewClusterWaitsUntilTheLeaderRaisesTheLevel() throws Exception {
+        var waiting = new FutureTask<>(() -> awaitNewestLevel(PATIENCE));
+        Thread thread = Thread.ofPlatform().start(waiting);
+        await().until(() -> thread.getState() == Thread.State.TIMED_WAITING);
 
         node.useNewestFormat();
 
-        assertEquals(Optional.empty(), waiting.join());
+        assertTrue(waiting.get().compareTo(PATIENCE) < 0, "the wait counts toward the request's timeout");
+        assertEquals(PATIENCE, awaitNewestLevel(PATIENCE));
     }
 
     @Test
     void theWaitEndsWithTheTimeout() {
-        assertEquals(Optional.of(Refusal.TIMED_OUT), awaitNewestLevel(Duration.ofMillis(50)));
+        assertEquals(Refusal.TIMED_OUT, refusalAfter(Duration.ofMillis(50)));
     }
 
     @Test
@@ -47,6 +54,6 @@ final class LevelWaitTest {
         var older = new MemberCommand.RegisterMember("n2", UUID.randomUUID(), "http://n2", EntryCodec.FORMAT_LEVEL - 1);
         node.replica().submit(Submission.of(older), PATIENCE);
 
-        assertEquals(Optional.of(Refusal.UPGRADE_UNFINISHED), awaitNewestLevel(PATIENCE));
+        assertEquals(Refusal.UPGRADE_UNFINISHED, refusalAfter(PATIENCE));
     }
 }

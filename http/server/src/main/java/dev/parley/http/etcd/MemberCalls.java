@@ -14,6 +14,7 @@ import dev.parley.store.replica.LevelWait;
 import dev.parley.store.replica.Replica.Refusal;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.Members;
+import java.time.Duration;
 
 /** The service {@code Cluster}. What etcd calls a learner is a member without a vote. */
 record MemberCalls(EtcdNode node, StateAccess store, Headers headers) {
@@ -69,11 +70,8 @@ record MemberCalls(EtcdNode node, StateAccess store, Headers headers) {
     }
 
     private void change(VoterChange change, CallScope scope) {
-        LevelWait.await(node.replica(), Voters.FORMAT_LEVEL_MIN, scope.timeout())
-                .ifPresent(why -> {
-                    throw EtcdFailure.of(why);
-                });
-        switch (voters().change(change, scope.timeout())) {
+        Duration left = LevelWait.await(node.replica(), Voters.FORMAT_LEVEL_MIN, scope.timeout(), EtcdFailure::of);
+        switch (voters().change(change, left)) {
             case ChangeResult.Committed committed -> {}
             case ChangeResult.Refused(String reason) -> throw EtcdFailure.of(Code.FAILED_PRECONDITION, reason);
             case ChangeResult.Unavailable unavailable -> throw EtcdFailure.of(Refusal.NO_QUORUM);

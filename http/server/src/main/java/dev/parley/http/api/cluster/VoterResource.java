@@ -114,10 +114,8 @@ public final class VoterResource implements Resource {
             // A voter keeps its seat when its registration is removed.
             change.demoted().filter(node -> !votes(node)).ifPresent(node -> requireMember(read.view(), node));
         }
-        LevelWait.await(request.replica(), Voters.FORMAT_LEVEL_MIN, left).ifPresent(why -> {
-            throw Outcomes.refusal(why);
-        });
-        switch (facts.voters().change(change, left)) {
+        Duration forChange = LevelWait.await(request.replica(), Voters.FORMAT_LEVEL_MIN, left, Outcomes::refusal);
+        switch (facts.voters().change(change, forChange)) {
             case ChangeResult.Committed committed -> {}
             case ChangeResult.Refused(String reason) ->
                 throw Problem.of(ProblemType.VOTER_CHANGE_REFUSED, reason + ".");

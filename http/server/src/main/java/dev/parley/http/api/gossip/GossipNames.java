@@ -51,11 +51,8 @@ public final class GossipNames {
         ApiRequest request = ApiRequest.of(ctx);
         String name = ResourceNames.ofPath(ctx.pathParam("id"));
         Duration timeout = request.params(List.of("timeout")).timeout();
-        LevelWait.await(request.replica(), EntryCodec.LEVEL_OF_RESERVES, timeout)
-                .ifPresent(why -> {
-                    throw Outcomes.refusal(why);
-                });
-        return switch (deletions.delete(name, timeout)) {
+        Duration left = LevelWait.await(request.replica(), EntryCodec.LEVEL_OF_RESERVES, timeout, Outcomes::refusal);
+        return switch (deletions.delete(name, left)) {
             case DELETED -> Answer.of(204);
             case TOO_MANY -> throw Outcomes.limitReached(deletions.limit());
             case UNANSWERED ->
