@@ -78,6 +78,11 @@ class DurableSnapLog extends FileTxnSnapLog implements Closeable {
         this.mark = ForcedMark.open(directory, disk);
     }
 
+    /** Makes the names of the files durable that ZooKeeper writes beside its logs and snapshots. */
+    void forceNames() throws IOException {
+        disk.forceDirectory(directory);
+    }
+
     @Override
     public synchronized boolean append(Request request) throws IOException {
         requireUsable();

@@ -122,13 +122,13 @@ final class QuorumMember implements Server {
                 @Override
                 public void setCurrentEpoch(long epoch) throws IOException {
                     calls.write(() -> super.setCurrentEpoch(epoch));
-                    LocalDisk.REAL.forceDirectory(storage.getSnapDir().toPath());
+                    storage.forceNames();
                 }
 
                 @Override
                 public void setAcceptedEpoch(long epoch) throws IOException {
                     calls.write(() -> super.setAcceptedEpoch(epoch));
-                    LocalDisk.REAL.forceDirectory(storage.getSnapDir().toPath());
+                    storage.forceNames();
                 }
 
                 // Called with null before a server that led or followed is shut down.

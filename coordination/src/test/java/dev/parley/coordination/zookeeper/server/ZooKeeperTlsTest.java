@@ -23,7 +23,9 @@ import dev.parley.coordination.zookeeper.server.EmbeddedZooKeeper.Mode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.KeyStore;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -127,6 +129,21 @@ final class ZooKeeperTlsTest {
 
         assertTrue(answers(servers.getFirst(), SocketFactory.getDefault()), "in plain text");
         assertTrue(answers(servers.getFirst(), tlsSockets(true)), "with a certificate");
+    }
+
+    /** ZooKeeper's provider for certificates keeps the authorities that it read at its start. */
+    @Test
+    void aRunningServerAcceptsTheClientsOfANewAuthority() throws Exception {
+        formQuorum(TlsMode.REQUIRE, TlsMode.REQUIRE);
+        assertTrue(nodeConnectsTo(servers.getFirst()), "before the renewal");
+
+        Path renewed = ZooKeeperCertificates.write(Files.createDirectory(directory.resolve("renewed")));
+        for (String file : List.of(NodeCertificates.NODES_FILE, ZooKeeperTls.KEY_STORE)) {
+            Files.move(renewed.resolve(file), certificates.resolve(file), StandardCopyOption.ATOMIC_MOVE);
+        }
+        ZooKeeperTls.renewed();
+
+        assertTrue(nodeConnectsTo(servers.getFirst()), "after the renewal");
     }
 
     private boolean nodeConnectsTo(EmbeddedZooKeeper server) {
