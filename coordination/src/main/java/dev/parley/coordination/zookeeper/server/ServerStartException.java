@@ -50,7 +50,8 @@ public final class ServerStartException extends RuntimeException {
         }
         List<Throwable> causes = Stream.iterate(failure, cause -> cause != null, Throwable::getCause)
                 .toList();
-        Optional<Throwable> bind = first(causes, BindException.class);
+        Optional<Throwable> bind =
+                causes.stream().filter(ServerStartException::isBindFailure).findFirst();
         if (bind.isPresent()) {
             return String.valueOf(bind.get().getMessage()).contains("already in use")
                     ? portTaken(config.clientPort(), failure)
@@ -80,6 +81,12 @@ public final class ServerStartException extends RuntimeException {
                     Obstacle.PERMISSION, where + ": permission denied for " + root.getMessage(), failure);
         }
         return new ServerStartException(Obstacle.OTHER, where + ": " + root, failure);
+    }
+
+    /** With TLS on Linux, ZooKeeper listens through Netty's native transport, which throws no {@link BindException}. */
+    private static boolean isBindFailure(Throwable cause) {
+        return cause instanceof BindException
+                || String.valueOf(cause.getMessage()).startsWith("bind(..) failed");
     }
 
     private static Optional<Throwable> first(List<Throwable> causes, Class<? extends Throwable> type) {

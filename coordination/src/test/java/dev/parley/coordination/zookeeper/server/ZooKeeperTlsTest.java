@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.coordination.TestConnections;
@@ -21,7 +22,9 @@ import dev.parley.coordination.zookeeper.connection.Ensemble;
 import dev.parley.coordination.zookeeper.connection.EnsembleConnection;
 import dev.parley.coordination.zookeeper.server.EmbeddedZooKeeper.Mode;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -144,6 +147,19 @@ final class ZooKeeperTlsTest {
         ZooKeeperTls.renewed();
 
         assertTrue(nodeConnectsTo(servers.getFirst()), "after the renewal");
+    }
+
+    @Test
+    void aSingleServerNamesTheTakenPortAndNotItsData() throws IOException {
+        try (var other = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            EmbeddedConfig config = TestServers.single(directory.resolve("single"))
+                    .withClientPort(other.getLocalPort())
+                    .withTls(Optional.of(new ZooKeeperTls(TlsMode.REQUIRE, certificates)));
+
+            var failure = assertThrows(ServerStartException.class, () -> TestServers.start(config, true));
+
+            assertEquals(ServerStartException.Obstacle.PORT_TAKEN, failure.obstacle(), failure.getMessage());
+        }
     }
 
     private boolean nodeConnectsTo(EmbeddedZooKeeper server) {
