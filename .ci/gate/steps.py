@@ -97,7 +97,8 @@ def table(repetitions: bool) -> list[Step]:
         Step("packages", IN_SHIFTS, "trials", "a", 30, "nice -n 5 .ci/trials/packages/try", needs=("images", "program", "released-jar")),
         Step("company", IN_SHIFTS, "trials", "a", 15, f"{SHORT_LIVED} {PROGRAM} .ci/trials/company/try", needs=("program",)),
         Step("testcontainers", IN_SHIFTS, "trials", "a", 20, ".ci/trials/testcontainers/try", needs=("images", "jars")),
-        Step("compose", IN_SHIFTS, "trials", "a", 25, f"{SHORT_LIVED} .ci/trials/compose/try", needs=("base-image",)),
+        Step("compose", IN_SHIFTS, "trials", "a", 25, f"{SHORT_LIVED} .ci/trials/compose/try{' --all' if repetitions else ''}",
+             needs=("base-image",)),
         Step("clients", IN_SHIFTS, "trials", "a", 20, f"{SHORT_LIVED} {PROGRAM} .ci/trials/clients/try", needs=("program",)),
         Step("kubernetes", IN_SHIFTS, "trials", "a", 15, f"{PROGRAM} .ci/trials/kubernetes/try", needs=("program",)),
         # The libraries' unit tests use timeouts of a few seconds, so they must not run beside Maven's tests, which fill both cores.

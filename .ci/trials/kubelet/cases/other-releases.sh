@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154 # run-cases sets the variables
-# Releases that begin otherwise than with today's chart alone: with the chart of version 1.1, and as a dependency of another chart.
+# Releases that begin otherwise than with today's chart alone: with the charts of versions 1.1 and 1.3, and as a dependency of another chart.
 
 compaction_ages() {
   kubectl get pods --selector app=parley -o 'jsonpath={.items[*].spec.containers[0].env[?(@.name == "PARLEY_COMPACTION_AGE")].value}'
@@ -20,6 +20,29 @@ upgrade_and_roll_back() {
 
 the_released_chart_is_upgraded_and_a_value_is_rolled_back() {
   in_own_namespace rollback upgrade_and_roll_back
+}
+
+# Prints the images of the nodes, and then the format levels that the nodes have registered.
+images_and_levels() {
+  echo "$(kubectl get pods --selector app=parley -o 'jsonpath={.items[*].spec.containers[0].image}')" \
+    "$(as_admin '/v1/members?all=true' | jq -r '[.members[].format_level] | join(" ")')"
+}
+
+# These are the steps of "Holding the format level" in docs/operating/upgrade.md.
+hold_the_level_and_go_back() {
+  local old=parley:157ce3aa new=parley:${PARLEY_TAG:-latest} newest
+  local upgrade=(helm upgrade parley "$root/docker/chart" --set "image.tag=${new#*:}" --wait --timeout 10m --hide-notes)
+  newest=$(parley --version | sed -n 's/^format level //p')
+  git -C "$root" archive 157ce3aa docker/chart | tar -x && echo '{image: {tag: 157ce3aa}}' >values.yaml \
+    && manual docker/README.md Install && manual docker/README.md Connect && manual docker/README.md 'Store a secret' && start_writes \
+    && "${upgrade[@]}" --set settings.cluster.format-level-max=19 && prints "$new $new $new 19 19 19" images_and_levels \
+    && helm rollback parley 1 --wait --timeout 10m && prints "$old $old $old 19 19 19" images_and_levels \
+    && "${upgrade[@]}" && prints "$new $new $new $newest $newest $newest" images_and_levels \
+    && stop_writes 3 && prints '3 3 3' membership && prints hunter2 stored_secret
+}
+
+a_held_upgrade_is_reverted_and_then_made_final() {
+  in_own_namespace held hold_the_level_and_go_back
 }
 
 # The values have no final line break, as those of a secret manager.
@@ -47,4 +70,5 @@ the_chart_installs_as_a_dependency_with_existing_secrets() {
   in_own_namespace dependency install_as_dependency
 }
 
-extra_cases+=(the_released_chart_is_upgraded_and_a_value_is_rolled_back the_chart_installs_as_a_dependency_with_existing_secrets)
+extra_cases+=(the_released_chart_is_upgraded_and_a_value_is_rolled_back a_held_upgrade_is_reverted_and_then_made_final
+  the_chart_installs_as_a_dependency_with_existing_secrets)

@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154,SC2030,SC2031 # run-cases sets the variables, and each case runs in one subshell
-# The manifests in docker/kubernetes, each time in a namespace of their own. The image parley:d2b292a0 comes from images/released.
+# The manifests in docker/kubernetes, each time in a namespace of their own. The image parley:d2b292a0 comes from .ci/released-image.
 
 # Runs in a subshell, because the manual's commands change variables that the other cases need.
 in_own_namespace() ( # suffix of the namespace, command…
