@@ -46,6 +46,7 @@ class GatewaySocketTest {
     void eachMessageIsAText() throws Exception {
         try (TestServer server = TestServer.start();
                 HttpClient http = HttpClient.newHttpClient()) {
+            server.node().useNewestFormat();
             WebSocket socket = http.newWebSocketBuilder()
                     .buildAsync(URI.create("ws://127.0.0.1:" + server.port() + "/v3/watch"), new Listener())
                     .join();

@@ -48,13 +48,17 @@ final class MetricsResourceTest {
 
     @Test
     void aLongRequestIsAttributedToItsCaller() {
-        server.post("/v3/kv/range", "{\"key\":\"YQ==\"" + " ".repeat(100_000) + "}");
-        String load = server.get("/v1/load").body();
-        assertTrue(load.contains("\"heaviest\":\"address 127.0.0.1\""), load);
-        String scrape = server.get("/metrics").body();
-        assertEquals(0, value(scrape, "parley_turns_waiting"));
-        assertEquals(0, value(scrape, "parley_turns_refused_total"));
-        assertEquals(0, value(scrape, "parley_turns_wait_seconds_total"), 1);
+        try (TestServer leader = TestServer.start()) {
+            leader.node().useNewestFormat();
+            String range = "{\"key\":\"YQ==\"" + " ".repeat(100_000) + "}";
+            assertEquals(200, leader.post("/v3/kv/range", range).status());
+            String load = leader.get("/v1/load").body();
+            assertTrue(load.contains("\"heaviest\":\"address 127.0.0.1\""), load);
+            String scrape = leader.get("/metrics").body();
+            assertEquals(0, value(scrape, "parley_turns_waiting"));
+            assertEquals(0, value(scrape, "parley_turns_refused_total"));
+            assertEquals(0, value(scrape, "parley_turns_wait_seconds_total"), 1);
+        }
     }
 
     @Test
