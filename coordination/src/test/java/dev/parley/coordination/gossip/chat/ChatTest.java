@@ -213,6 +213,7 @@ class ChatTest {
 
     @ParameterizedTest
     @ValueSource(ints = {-365, 51})
+    @Tag("slow")
     void historiesThatBeganOnDifferentDatesMerge(int days) {
         trio.isolate("n3");
         daysAhead.put("n3", days);
@@ -253,6 +254,7 @@ class ChatTest {
     }
 
     @Test
+    @Tag("slow")
     void theAuthenticatedUserAndCompactPositionsBeginWithTheirFormatLevel() {
         isLevelHeld = true;
         chats.get("n1").post("r", "ann", "held", Chat.Acks.LOCAL, PATIENCE, new Chat.Origin("bob"));
@@ -282,6 +284,7 @@ class ChatTest {
     }
 
     @Test
+    @Tag("slow")
     void anEmptyNodeStaysIncompleteAcrossRestartsUntilItHasTheMessagesOfEachMember() throws IOException {
         posted("n1", "everywhere");
         awaitSameEverywhere();
