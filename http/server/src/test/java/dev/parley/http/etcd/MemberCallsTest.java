@@ -51,12 +51,14 @@ class MemberCallsTest {
         }
     };
 
-    private final TestServer server = TestServer.start(new TestFacts() {
+    private final TestFacts facts = new TestFacts() {
         @Override
         public Voters voters() {
             return ensemble;
         }
-    });
+    };
+
+    private final TestServer server = TestServer.start(facts);
 
     @BeforeEach
     void join() {
@@ -103,6 +105,20 @@ class MemberCallsTest {
         assertEquals(
                 "etcdserver: request timed out", call("remove").get("message").asText());
         assertEquals(List.of("n1", "n2"), members(call("list")));
+    }
+
+    @Test
+    void noVoterChangesBeforeAllMembersAreUpgraded() {
+        try (TestServer upgrading = TestServer.start(facts)) {
+            var older =
+                    new MemberCommand.RegisterMember("n2", new UUID(2, 2), "http://n2", Voters.FORMAT_LEVEL_MIN - 1);
+            upgrading.node().replica().submit(Submission.of(older), Duration.ofMinutes(1));
+
+            var refusal = upgrading.post("/v3/cluster/member/promote", "{\"ID\":\"" + Headers.idOf("n2") + "\"}");
+
+            assertEquals(503, refusal.status(), refusal::toString);
+            assertEquals(Set.of("n1"), voting);
+        }
     }
 
     @Test

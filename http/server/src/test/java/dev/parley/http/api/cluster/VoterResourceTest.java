@@ -80,6 +80,17 @@ final class VoterResourceTest {
         }
     }
 
+    @Test
+    void noVoterChangesBeforeAllMembersAreUpgraded() {
+        try (TestServer server = TestServer.start(facts)) {
+            var older =
+                    new MemberCommand.RegisterMember("n2", new UUID(2, 2), "http://n2", Voters.FORMAT_LEVEL_MIN - 1);
+            server.node().replica().submit(Submission.of(older), Duration.ofMinutes(1));
+
+            assertEquals("not-ready", server.post("/v1/members/n2:promote", "").problem());
+        }
+    }
+
     private static int formatLevel(TestServer server) {
         try (var view = server.node().replica().view().orElseThrow()) {
             return ClusterState.formatLevel(view);
