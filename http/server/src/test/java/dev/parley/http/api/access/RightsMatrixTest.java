@@ -29,8 +29,14 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What each method of each route gives each kind of client, as {@code access/matrix.csv} says. Beside {@code ok}, 401 and 403, a client can
- * get {@code nothing}: an answer that tells nothing of the application, such as a filtered list.
+ * What each method of each route gives each kind of client, as {@code access/matrix.csv} says.
+ *
+ * <p>The columns {@code kind}, {@code verb} and {@code on} describe the required permission to the reader, and the test ignores them. Each
+ * further column is a client. {@code off} has no token and calls while access control is off. {@code app_inside} may read and write the
+ * names that begin with {@code app}, which the requests use, and {@code app_outside} only the names that begin with {@code other}.
+ *
+ * <p>Beside {@code ok}, 401 and 403, a client can get {@code nothing}: an answer that tells nothing of the application, such as a filtered
+ * list.
  */
 @ExtendWith(LockedWaitCheck.class)
 final class RightsMatrixTest {
@@ -234,7 +240,8 @@ final class RightsMatrixTest {
                     default -> expected.equals(Integer.toString(status));
                 };
         if (!fits) {
-            wrong.add(name(row) + " for " + client + ": " + got + " instead of " + expected);
+            wrong.add(row.fields().get(0) + " " + target(row) + " for " + client + ": " + got + " instead of "
+                    + expected + " (a request gets its query from QUERIES and its body from BODIES)");
         }
     }
 
