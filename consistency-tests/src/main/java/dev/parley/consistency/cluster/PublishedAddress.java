@@ -7,9 +7,10 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.testcontainers.DockerClientFactory;
 
 /**
@@ -21,6 +22,8 @@ import org.testcontainers.DockerClientFactory;
  */
 record PublishedAddress(String host, String bindAddress) {
     static final PublishedAddress LOOPBACK = new PublishedAddress("127.0.0.1", "127.0.0.1");
+
+    private static final Pattern IPV4_SUBNET = Pattern.compile("((?:\\d+\\.){3})(\\d+)/\\d+");
 
     /** Asks Testcontainers, which knows about remote engines, containers and {@code TESTCONTAINERS_HOST_OVERRIDE}. */
     static PublishedAddress ofEngine() {
@@ -77,11 +80,18 @@ record PublishedAddress(String host, String bindAddress) {
                     .withNetworkId("bridge")
                     .exec();
             return Optional.ofNullable(bridge.getIpam()).map(Ipam::getConfig).orElse(List.of()).stream()
-                    .map(Ipam.Config::getGateway)
-                    .filter(Objects::nonNull)
+                    .flatMap(config -> gateway(config).stream())
                     .toList();
         } catch (NotFoundException withoutDefaultNetwork) {
             return List.of();
         }
+    }
+
+    /** Until its first restart, an engine may report only the subnet. The gateway is then the subnet's first address. */
+    static Optional<String> gateway(Ipam.Config config) {
+        return Optional.ofNullable(config.getGateway()).or(() -> Optional.ofNullable(config.getSubnet())
+                .map(IPV4_SUBNET::matcher)
+                .filter(Matcher::matches)
+                .map(subnet -> subnet.group(1) + (Integer.parseInt(subnet.group(2)) + 1)));
     }
 }

@@ -2,9 +2,11 @@ package dev.parley.consistency.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.github.dockerjava.api.model.Network.Ipam;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,5 +30,18 @@ final class PublishedAddressTest {
                 host, InetAddress.getByName(address), InetAddress.getByName(own)::equals, List.of(GATEWAY));
 
         assertEquals(new PublishedAddress(connectTo, bindTo), chosen, situation);
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            172.17.0.0/16,  172.17.0.9, 172.17.0.9
+            172.17.0.0/16,  ,           172.17.0.1
+            192.0.2.128/25, ,           192.0.2.129
+            fd00::/64,      ,
+            """)
+    void theGatewayIsKnownEvenIfANewEngineReportsOnlyTheSubnet(String subnet, String reported, String expected) {
+        Ipam.Config config = new Ipam.Config().withSubnet(subnet).withGateway(reported);
+
+        assertEquals(Optional.ofNullable(expected), PublishedAddress.gateway(config));
     }
 }
