@@ -80,6 +80,8 @@
     <test.excluded.tags>extended,slow</test.excluded.tags>
     <!-- Many tests wait for nodes that they started, so this is more than the two cores of CI. -->
     <test.processes>4</test.processes>
+    <!-- Most slow classes then come before the quick ones, so that no process waits long for another one's last class. -->
+    <test.order>reversealphabetical</test.order>
     <!--
       Tests run much code a few times each, so the JVM's optimizing compiler costs more processor time than it saves. Bytecode is verified
       where the launcher starts the program, and not again in every test process.
@@ -468,8 +470,7 @@
             <!-- Surefire puts the number of the process here, and nothing among its system properties. -->
             <argLine>${test.jvm.arguments} ${test.jvm.arguments.more} -Dtest.process=${surefire.forkNumber}</argLine>
             <forkCount>${test.processes}</forkCount>
-            <!-- Most classes with such tests then come before the quick ones, so that neither process waits for the other one's last class. -->
-            <runOrder>reversealphabetical</runOrder>
+            <runOrder>${test.order}</runOrder>
             <!-- Only classes that are annotated with @Execution(CONCURRENT), whose tests mostly wait, run several of them at a time. -->
             <properties>
               <configurationParameters>

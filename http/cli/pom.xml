@@ -16,6 +16,8 @@
   <properties>
     <!-- This module's slow tests mostly wait and start no cluster, so the profile "extended" need not run fewer of them at once. -->
     <test.processes>4</test.processes>
+    <!-- ArchitectureTest takes long, and would otherwise run last and alone. -->
+    <test.order>alphabetical</test.order>
   </properties>
 
   <dependencies>
