@@ -27,10 +27,7 @@ import java.util.function.Supplier;
  * the leader} while it leads. Confined to the owner thread.
  */
 final class NodeDuties {
-    /** How often the agreed state is polled. Each duty has a longer period of its own. */
-    private static final long POLL_NANOS = Duration.ofMillis(100).toNanos();
-
-    /** The same while the log is half full, so that a fast load is slowed in time. */
+    /** How often the agreed state is polled while the log is half full, so that a fast load is slowed in time. */
     private static final long PRESSED_POLL_NANOS = Duration.ofMillis(10).toNanos();
 
     /** The same while nothing was applied, so that an idle node costs next to nothing. */
@@ -55,6 +52,7 @@ final class NodeDuties {
      */
     record Status(long epoch, long logBytes, List<String> trimHeldBy) {}
 
+    private final long pollNanos;
     private final StateStore store;
     private final LogQuota quota;
     private final Proposer proposer;
@@ -75,6 +73,7 @@ final class NodeDuties {
             Supplier<UUID> ids,
             Proposer proposer,
             IntConsumer padLog) {
+        this.pollNanos = config.timing().dutiesEvery().toNanos();
         this.store = store;
         this.quota = quota;
         this.proposer = proposer;
@@ -139,7 +138,7 @@ final class NodeDuties {
         if (nowNanos < nextPollNanos) {
             return;
         }
-        nextPollNanos = nowNanos + (quota.isHalfFull() ? PRESSED_POLL_NANOS : POLL_NANOS);
+        nextPollNanos = nowNanos + (quota.isHalfFull() ? PRESSED_POLL_NANOS : pollNanos);
         long applied = store.position().applied().value();
         boolean canLead = serving && fitToLead;
         if (applied == polledAtIndex && canLead == couldLead && nowNanos < nextIdlePollNanos) {

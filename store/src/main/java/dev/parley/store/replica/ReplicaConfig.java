@@ -60,14 +60,25 @@ public record ReplicaConfig(
      * Periods and timeouts.
      *
      * @param pollEvery how often the log is asked for new entries when no hint says that there are any
+     * @param dutiesEvery how often a busy node checks the agreed state for duties, such as claiming the leadership. Each duty has a longer
+     *     period of its own.
      * @param absenceGrace how long requests keep waiting once the log is out of reach, before they are refused
      * @param lagMax how old the state of a leader may be, and how long the owner thread may be silent before the node counts as
      *     not ready
      * @param staleWithoutLogAfter how long a starting node tries to reach the log before it serves stale reads without it
      */
-    public record Timing(Duration pollEvery, Duration absenceGrace, Duration lagMax, Duration staleWithoutLogAfter) {
-        public static final Timing DEFAULT =
-                new Timing(Duration.ofMillis(250), Duration.ofSeconds(2), Duration.ofSeconds(5), Duration.ofSeconds(3));
+    public record Timing(
+            Duration pollEvery,
+            Duration dutiesEvery,
+            Duration absenceGrace,
+            Duration lagMax,
+            Duration staleWithoutLogAfter) {
+        public static final Timing DEFAULT = new Timing(
+                Duration.ofMillis(250),
+                Duration.ofMillis(100),
+                Duration.ofSeconds(2),
+                Duration.ofSeconds(5),
+                Duration.ofSeconds(3));
     }
 
     /**

@@ -46,7 +46,11 @@ public enum CoreVariant {
         return this != NO_POLL
                 ? config
                 : config.withTiming(new ReplicaConfig.Timing(
-                        Duration.ofDays(1), right.absenceGrace(), right.lagMax(), right.staleWithoutLogAfter()));
+                        Duration.ofDays(1),
+                        right.dutiesEvery(),
+                        right.absenceGrace(),
+                        right.lagMax(),
+                        right.staleWithoutLogAfter()));
     }
 
     /** One for each start of a replica. */

@@ -40,7 +40,7 @@ public final class SingleNode implements AutoCloseable {
 
     /** Started and ready. */
     public static SingleNode start() {
-        return start(ReplicaConfig.of("n1", "http://127.0.0.1:7070"));
+        return start(eagerConfig());
     }
 
     public static SingleNode start(ReplicaConfig config) {
@@ -49,9 +49,21 @@ public final class SingleNode implements AutoCloseable {
 
     /** With a log that takes the largest values of etcd's API, and commands of the newest format level. */
     public static SingleNode forLargeValues() {
-        SingleNode node = start(ReplicaConfig.of("n1", "http://127.0.0.1:7070"), 2 << 20);
+        SingleNode node = start(eagerConfig(), 2 << 20);
         node.useNewestFormat();
         return node;
+    }
+
+    /** Hundreds of tests first wait for the node to register, lead and raise the format level, which takes one round of duties each. */
+    private static ReplicaConfig eagerConfig() {
+        ReplicaConfig.Timing usual = ReplicaConfig.Timing.DEFAULT;
+        return ReplicaConfig.of("n1", "http://127.0.0.1:7070")
+                .withTiming(new ReplicaConfig.Timing(
+                        usual.pollEvery(),
+                        Duration.ofMillis(20),
+                        usual.absenceGrace(),
+                        usual.lagMax(),
+                        usual.staleWithoutLogAfter()));
     }
 
     private static SingleNode start(ReplicaConfig config, int entryBytesMax) {

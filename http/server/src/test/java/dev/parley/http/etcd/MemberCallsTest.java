@@ -113,6 +113,7 @@ class MemberCallsTest {
             var older =
                     new MemberCommand.RegisterMember("n2", new UUID(2, 2), "http://n2", Voters.FORMAT_LEVEL_MIN - 1);
             upgrading.node().replica().submit(Submission.of(older), Duration.ofMinutes(1));
+            upgrading.node().replica().seekLeadership(true);
 
             var refusal = upgrading.post("/v3/cluster/member/promote", "{\"ID\":\"" + Headers.idOf("n2") + "\"}");
 

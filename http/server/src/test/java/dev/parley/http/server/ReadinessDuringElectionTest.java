@@ -25,7 +25,8 @@ class ReadinessDuringElectionTest {
 
     private static SingleNode nodeWithGrace(Duration grace) {
         ReplicaConfig.Timing usual = ReplicaConfig.Timing.DEFAULT;
-        var timing = new ReplicaConfig.Timing(usual.pollEvery(), grace, usual.lagMax(), usual.staleWithoutLogAfter());
+        var timing = new ReplicaConfig.Timing(
+                usual.pollEvery(), usual.dutiesEvery(), grace, usual.lagMax(), usual.staleWithoutLogAfter());
         SingleNode node =
                 SingleNode.start(ReplicaConfig.of("n1", "http://127.0.0.1:7070").withTiming(timing));
         node.awaitReady(TIMEOUT);
