@@ -118,6 +118,8 @@ class MemberCallsTest {
             var refusal = upgrading.post("/v3/cluster/member/promote", "{\"ID\":\"" + Headers.idOf("n2") + "\"}");
 
             assertEquals(503, refusal.status(), refusal::toString);
+            String message = refusal.json().path("message").asText();
+            assertEquals("etcdserver: not capable", message);
             assertEquals(Set.of("n1"), voting);
         }
     }
