@@ -30,7 +30,7 @@ final class NodeDuties {
     /** How often the agreed state is polled while the log is half full, so that a fast load is slowed in time. */
     private static final long PRESSED_POLL_NANOS = Duration.ofMillis(10).toNanos();
 
-    /** The same while nothing was applied, so that an idle node costs next to nothing. */
+    /** How often the agreed state is polled while no entry is applied, so that an idle node costs next to nothing. */
     private static final long IDLE_POLL_NANOS = Duration.ofMillis(500).toNanos();
 
     /** While writes wait for the log to be trimmed, this many unflushed entries are worth a flush ahead of schedule. */

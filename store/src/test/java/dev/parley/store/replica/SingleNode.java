@@ -54,7 +54,7 @@ public final class SingleNode implements AutoCloseable {
         return node;
     }
 
-    /** Hundreds of tests first wait for the node to register, lead and raise the format level, which takes one round of duties each. */
+    /** Many tests first wait for the node to register, lead and raise the format level. Each step waits for the next poll for duties. */
     private static ReplicaConfig eagerConfig() {
         ReplicaConfig.Timing usual = ReplicaConfig.Timing.DEFAULT;
         return ReplicaConfig.of("n1", "http://127.0.0.1:7070")
