@@ -69,36 +69,6 @@ public final class Deletions implements PeerService {
         UNCONFIRMED
     }
 
-    /** The nodes that have replied to one request, which may include this node. */
-    private static final class Replies {
-        private final Set<String> nodes = new HashSet<>();
-
-        synchronized void add(String node) {
-            nodes.add(node);
-            notifyAll();
-        }
-
-        synchronized boolean has(String node) {
-            return nodes.contains(node);
-        }
-
-        synchronized void remove(String node) {
-            nodes.remove(node);
-        }
-
-        synchronized List<String> missing(Set<String> expected) {
-            return expected.stream().filter(node -> !nodes.contains(node)).toList();
-        }
-
-        /** Returns false if no further reply came in time. */
-        synchronized boolean awaitAny(List<String> missing, long millis) throws InterruptedException {
-            if (Collections.disjoint(nodes, missing)) {
-                wait(millis);
-            }
-            return !Collections.disjoint(nodes, missing);
-        }
-    }
-
     private record Survey(Replies replies, Map<Author, Long> newest) {}
 
     /** @param incompleteAtNanos when a confirmation was last seen to be missing */
@@ -177,7 +147,9 @@ public final class Deletions implements PeerService {
                 missing.forEach(request);
             }
             try {
-                isDue = !replies.awaitAny(missing, Math.min(leftMillis, RESEND_MILLIS));
+                isDue = !replies.awaitNext(
+                        replied -> !Collections.disjoint(replied, missing),
+                        Duration.ofMillis(Math.min(leftMillis, RESEND_MILLIS)));
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
                 return false;

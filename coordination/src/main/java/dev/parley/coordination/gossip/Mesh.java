@@ -3,6 +3,7 @@ package dev.parley.coordination.gossip;
 import dev.parley.coordination.gossip.FailureDetector.Change;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Malformed;
+import dev.parley.store.turns.Mutex;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -31,6 +32,8 @@ public final class Mesh implements AutoCloseable {
     /** Probes on the data lane only keep its connection from timing out, so they can be rare. */
     private static final int TICKS_PER_DATA_PROBE = 10;
 
+    private final Mutex membership = new Mutex();
+    private final Mutex reporting = new Mutex();
     private final MeshConfig config;
     private final Transport transport;
     private final Map<Integer, PeerService> services = new ConcurrentHashMap<>();
@@ -68,17 +71,19 @@ public final class Mesh implements AutoCloseable {
     // -- who there is -----------------------------------------------------------------------------------------------
 
     /** Links go to these nodes, and no others; this node among them is passed over. */
-    public synchronized void members(Collection<PeerAddress> members) {
-        if (closed.get()) {
-            return;
-        }
-        Map<String, PeerAddress> wanted = members.stream()
-                .filter(member -> !member.node().equals(config.self().node()))
-                .collect(Collectors.toMap(PeerAddress::node, Function.identity(), (first, second) -> second));
-        List.copyOf(links.keySet()).stream()
-                .filter(node -> !wanted.containsKey(node))
-                .forEach(this::remove);
-        wanted.values().forEach(this::add);
+    public void members(Collection<PeerAddress> members) {
+        membership.run(() -> {
+            if (closed.get()) {
+                return;
+            }
+            Map<String, PeerAddress> wanted = members.stream()
+                    .filter(member -> !member.node().equals(config.self().node()))
+                    .collect(Collectors.toMap(PeerAddress::node, Function.identity(), (first, second) -> second));
+            List.copyOf(links.keySet()).stream()
+                    .filter(node -> !wanted.containsKey(node))
+                    .forEach(this::remove);
+            wanted.values().forEach(this::add);
+        });
     }
 
     private void remove(String node) {
@@ -221,10 +226,11 @@ public final class Mesh implements AutoCloseable {
             if (!change.reachable() && lanes != null) {
                 lanes.values().forEach(PeerLink::reset); // what hangs may hang for minutes
             }
-            synchronized (services) { // two threads tell, and the last word must be how it is
+            // Two threads report changes, and the last report must match the current state.
+            reporting.run(() -> {
                 boolean now = reachable().contains(change.node());
                 services.values().forEach(service -> service.reachable(change.node(), now));
-            }
+            });
         }
     }
 
@@ -319,10 +325,10 @@ public final class Mesh implements AutoCloseable {
     public void close() {
         if (closed.compareAndSet(false, true)) {
             Map<String, Map<LinkType, PeerLink>> last = new HashMap<>();
-            synchronized (this) {
+            membership.run(() -> {
                 last.putAll(links);
                 links.clear();
-            }
+            });
             last.values().forEach(lanes -> lanes.values().forEach(PeerLink::close));
             seats.values().forEach(inbound -> inbound.reply.close());
         }

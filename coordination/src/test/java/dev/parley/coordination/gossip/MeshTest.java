@@ -194,7 +194,7 @@ class MeshTest {
             public void reachable(String node, boolean reachable) {
                 if (!reachable && told.isEmpty()) {
                     Thread late = Thread.ofPlatform().start(() -> answers.join().received(new Frame.Pong(1).encode()));
-                    await().until(() -> late.getState() == Thread.State.BLOCKED || !late.isAlive());
+                    await().until(() -> late.getState() == Thread.State.WAITING || !late.isAlive());
                 }
                 told.add(reachable);
             }

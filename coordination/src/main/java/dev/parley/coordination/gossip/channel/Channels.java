@@ -9,6 +9,7 @@ import dev.parley.coordination.gossip.PeerService;
 import dev.parley.coordination.gossip.Priority;
 import dev.parley.coordination.gossip.RepeatSchedule;
 import dev.parley.coordination.gossip.RetentionLimit;
+import dev.parley.coordination.gossip.WaitingReaders;
 import dev.parley.store.chat.Author;
 import dev.parley.store.chat.Erasure;
 import dev.parley.store.command.EntryCodec;
@@ -26,6 +27,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -70,6 +72,10 @@ public final class Channels implements PeerService, AutoCloseable {
     private final SortedMap<String, Topic> topics = new TreeMap<>();
     private final RetentionLimit retained = new RetentionLimit(MemoryBudget.CHANNELS.bytes());
     private final WaitingReaders readers = new WaitingReaders();
+
+    /** Wakes the sending loop. */
+    private final Semaphore wakeUps = new Semaphore(0);
+
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile Optional<Thread> comparing = Optional.empty();
 
@@ -158,7 +164,7 @@ public final class Channels implements PeerService, AutoCloseable {
             long sequence = topic.get().nextOwnSequence(self, lastErased);
             ChannelMessage message = new ChannelMessage(self, sequence, epochMillis.getAsLong(), data);
             take(name, topic.get(), message, sequence);
-            topics.notifyAll();
+            wakeUps.release();
             return Optional.of(message);
         }
     }
@@ -323,6 +329,7 @@ public final class Channels implements PeerService, AutoCloseable {
     }
 
     private void sendMissing(String node, TopicMessage.Newest theirs) {
+        SortedMap<String, TopicMessage> replies = new TreeMap<>();
         synchronized (topics) {
             holdings.record(
                     node, theirs, (name, publisher) -> topicOrEmpty(name).knows(publisher));
@@ -334,11 +341,11 @@ public final class Channels implements PeerService, AutoCloseable {
                 List<Topic.Sent> missing = topic.missing(position, ROUND_MESSAGES_MAX, ROUND_BYTES_MAX);
                 Position dropped = topic.droppedAfter(position);
                 if (!missing.isEmpty() || !dropped.equals(Position.START)) {
-                    Bytes letter = new TopicMessage.Published(name, missing, dropped).encode();
-                    mesh.send(node, SERVICE, priority(name), letter);
+                    replies.put(name, new TopicMessage.Published(name, missing, dropped));
                 }
             });
         }
+        replies.forEach((name, reply) -> mesh.send(node, SERVICE, priority(name), reply.encode()));
     }
 
     @Override
@@ -396,13 +403,17 @@ public final class Channels implements PeerService, AutoCloseable {
 
     /** Nothing once it is closed and all was sent. */
     private SortedMap<String, List<Topic.Sent>> awaitUnsent() throws InterruptedException {
-        synchronized (topics) {
-            SortedMap<String, List<Topic.Sent>> unsent = takeUnsent();
-            while (unsent.isEmpty() && !closed.get()) {
-                topics.wait();
+        while (true) {
+            wakeUps.drainPermits();
+            boolean isClosed = closed.get();
+            SortedMap<String, List<Topic.Sent>> unsent;
+            synchronized (topics) {
                 unsent = takeUnsent();
             }
-            return unsent;
+            if (!unsent.isEmpty() || isClosed) {
+                return unsent;
+            }
+            wakeUps.acquire();
         }
     }
 
@@ -456,8 +467,6 @@ public final class Channels implements PeerService, AutoCloseable {
         closed.set(true);
         readers.wakeAll();
         comparing.ifPresent(LockSupport::unpark);
-        synchronized (topics) {
-            topics.notifyAll();
-        }
+        wakeUps.release();
     }
 }

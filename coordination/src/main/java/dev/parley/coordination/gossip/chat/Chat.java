@@ -16,6 +16,7 @@ import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.memory.MemoryAccount;
 import dev.parley.store.table.Scrub;
+import dev.parley.store.turns.Mutex;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -48,6 +49,10 @@ public final class Chat implements AutoCloseable {
     private final RoomRetention retention;
     private final ChatClock clock;
     private final MajorityTime time;
+
+    /** Guards {@link #sequences} and {@link #lastErased}, and keeps the journal in the order of the stamps. */
+    private final Mutex numbering = new Mutex();
+
     private final Map<String, Long> sequences = new HashMap<>();
     private final Rooms rooms;
     private final ChatHistory history;
@@ -238,7 +243,7 @@ public final class Chat implements AutoCloseable {
         // A message dated by a clock that is far behind would expire at once.
         long atMillis = Math.max(epochMillis.getAsLong(), time.millis());
         String authenticatedUser = cluster.hasLastingFormats() ? origin.authenticatedUser : "";
-        synchronized (clock) {
+        return numbering.get(() -> {
             long sequence = sequences.getOrDefault(name, lastErased) + 1;
             ChatMessage message = new ChatMessage(
                     name, new ChatId(clock.tick(), self), sequence, user, text, atMillis, authenticatedUser);
@@ -250,7 +255,7 @@ public final class Chat implements AutoCloseable {
             }
             sequences.put(name, sequence);
             return Optional.of(pending);
-        }
+        });
     }
 
     /** Only now does anybody see it. */
@@ -286,10 +291,10 @@ public final class Chat implements AutoCloseable {
         @Override
         public void erase(Erasure erasure, Runnable done) {
             writer.offer(new HistoryWriter.Work(List.of(), List.of(erasure), () -> {
-                synchronized (clock) {
+                numbering.run(() -> {
                     lastErased = Math.max(lastErased, erasure.lastOf(self));
                     sequences.remove(erasure.name(), erasure.lastOf(self));
-                }
+                });
                 if (rooms.erase(erasure)) {
                     done.run();
                 }

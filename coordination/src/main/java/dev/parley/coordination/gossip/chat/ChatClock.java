@@ -13,7 +13,7 @@ import java.util.TreeSet;
  * theirs by 2^32, or 50 days in milliseconds. A node therefore resumes near the stamp on its disk or, if the disk is empty, near the first
  * stamp that it hears. It starts at the wall clock only if it must stamp a message before it knows either.
  *
- * <p>Thread-safe. A caller that numbers messages holds the monitor meanwhile.
+ * <p>Thread-safe.
  */
 final class ChatClock {
     /** About 9,000 years in milliseconds: no age or wrong date explains such a lead, and a corrupt stamp must not use up the numbers. */

@@ -7,6 +7,7 @@ import dev.parley.coordination.gossip.PeerService;
 import dev.parley.coordination.gossip.Priority;
 import dev.parley.store.chat.IncompleteMark;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.turns.Mutex;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -28,6 +29,7 @@ public final class ChatHealth implements PeerService {
 
     private record Report(PeerIdentity from, ChatStatus status) {}
 
+    private final Mutex lock = new Mutex();
     private final Mesh mesh;
     private final ClusterKnowledge cluster;
     private final IncompleteMark mark;
@@ -89,21 +91,21 @@ public final class ChatHealth implements PeerService {
     /** Applies news from a peer, and returns {@link Backlog#completeUpTo}. */
     OptionalLong update(String peer, Consumer<Backlog> news) {
         boolean knowsMembers = cluster.knowsMembers();
-        synchronized (this) {
+        return lock.get(() -> {
             news.accept(progress.of(peer));
             if (knowsMembers) {
                 judge();
             }
             return progress.of(peer).completeUpTo();
-        }
+        });
     }
 
     void countRound() {
         if (cluster.knowsMembers()) {
-            synchronized (this) {
+            lock.run(() -> {
                 progress.countRound(mesh.peers(), mesh.suspected());
                 judge();
-            }
+            });
         }
         if (isMarked && isComplete) {
             isMarked = false;
@@ -111,25 +113,27 @@ public final class ChatHealth implements PeerService {
         }
     }
 
-    private synchronized void judge() {
-        Set<String> peers = mesh.peers();
-        if (mesh.isClosed()) {
-            return;
-        }
-        ChatStatus copy = progress.judge(peers, mesh.suspected());
-        ChatStatus before = own;
-        isComplete = progress.isComplete();
-        own = hasFailed.getAsBoolean() ? new ChatStatus(ChatStatus.State.FAILED, 0, List.of()) : copy;
-        hasJudged = true;
-        if (own.state() == ChatStatus.State.STALLED && before.state() != own.state()) {
-            LOG.atWarn()
-                    .addKeyValue("peers", own.waitingFor())
-                    .addKeyValue("missing", own.missing())
-                    .log("the chat has stopped replicating to this node");
-        }
-        if (!own.equals(before)) {
-            report();
-        }
+    private void judge() {
+        lock.run(() -> {
+            Set<String> peers = mesh.peers();
+            if (mesh.isClosed()) {
+                return;
+            }
+            ChatStatus copy = progress.judge(peers, mesh.suspected());
+            ChatStatus before = own;
+            isComplete = progress.isComplete();
+            own = hasFailed.getAsBoolean() ? new ChatStatus(ChatStatus.State.FAILED, 0, List.of()) : copy;
+            hasJudged = true;
+            if (own.state() == ChatStatus.State.STALLED && before.state() != own.state()) {
+                LOG.atWarn()
+                        .addKeyValue("peers", own.waitingFor())
+                        .addKeyValue("missing", own.missing())
+                        .log("the chat has stopped replicating to this node");
+            }
+            if (!own.equals(before)) {
+                report();
+            }
+        });
     }
 
     /** A report can be lost or overtaken, so it is repeated with each digest. */
@@ -151,8 +155,10 @@ public final class ChatHealth implements PeerService {
     }
 
     @Override
-    public synchronized void removed(String node) {
-        reports.remove(node);
-        progress.remove(node);
+    public void removed(String node) {
+        lock.run(() -> {
+            reports.remove(node);
+            progress.remove(node);
+        });
     }
 }

@@ -7,6 +7,7 @@ import dev.parley.coordination.gossip.PeerIdentity;
 import dev.parley.coordination.gossip.PeerService;
 import dev.parley.coordination.gossip.Priority;
 import dev.parley.coordination.gossip.RepeatSchedule;
+import dev.parley.coordination.gossip.Replies;
 import dev.parley.store.chat.Author;
 import dev.parley.store.chat.ChatMessage;
 import dev.parley.store.chat.RoomState;
@@ -17,11 +18,9 @@ import dev.parley.store.data.Claimant;
 import dev.parley.store.merkle.Sha256;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -71,7 +70,7 @@ final class ChatReplication implements PeerService {
         private static final long ASK_EVERY_MILLIS = 100;
 
         private final ChatMessage message;
-        private final Set<String> disks = new HashSet<>();
+        private final Replies disks = new Replies();
 
         private Pending(ChatMessage message) {
             this.message = message;
@@ -81,9 +80,8 @@ final class ChatReplication implements PeerService {
             return message;
         }
 
-        synchronized void keptBy(String node) {
+        void keptBy(String node) {
             disks.add(node);
-            notifyAll();
         }
 
         /**
@@ -92,18 +90,19 @@ final class ChatReplication implements PeerService {
          * @param wanted asked again and again: others may go, and then nobody waits for them
          * @return on how many it is
          */
-        synchronized int await(IntSupplier wanted, Duration patience, LongSupplier nanos) {
+        int await(IntSupplier wanted, Duration patience, LongSupplier nanos) {
             long end = nanos.getAsLong() + patience.toNanos();
             try {
-                for (long left = patience.toNanos();
-                        disks.size() < wanted.getAsInt() && left > 0;
-                        left = end - nanos.getAsLong()) {
-                    wait(Math.min(left / 1_000_000 + 1, ASK_EVERY_MILLIS));
+                for (long left = patience.toNanos(); left > 0; left = end - nanos.getAsLong()) {
+                    Duration pause = Duration.ofMillis(Math.min(left / 1_000_000 + 1, ASK_EVERY_MILLIS));
+                    if (disks.awaitNext(nodes -> nodes.size() >= wanted.getAsInt(), pause)) {
+                        break;
+                    }
                 }
             } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
             }
-            return disks.size();
+            return disks.count();
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.parley.coordination.gossip.chat;
 
 import dev.parley.coordination.gossip.RetentionLimit;
+import dev.parley.coordination.gossip.WaitingReaders;
 import dev.parley.store.chat.ChatHistory;
 import dev.parley.store.chat.ChatId;
 import dev.parley.store.chat.ChatMessage;
@@ -14,6 +15,7 @@ import dev.parley.store.chat.RoomState;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.memory.MemoryAccount;
 import dev.parley.store.storage.DamagedTables;
+import dev.parley.store.turns.Mutex;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -21,6 +23,8 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -38,6 +42,10 @@ final class Room implements RetentionLimit.Buffer {
     /** A follower gets this much even when the memory for catching up is exhausted. It holds any message, and fits into a socket's buffer. */
     private static final int UNCOUNTED_START_BYTES = 32 << 10;
 
+    /** Not a monitor, because the owner reads tables while it holds the lock. */
+    private final Mutex lock = new Mutex();
+
+    private final WaitingReaders followers = new WaitingReaders();
     private final String name;
     private final ChatHistory history;
     private final RoomState state;
@@ -76,38 +84,43 @@ final class Room implements RetentionLimit.Buffer {
     /** It is on the disk; from here on it is seen. @return whether it is new here */
     boolean arrive(ChatMessage message, Optional<Chat.Origin> origin) {
         Optional<Arrival> arrival = add(message, origin);
-        arrival.ifPresent(
-                added -> onRetained.accept(added.bytes())); // outside the lock, because it may lock other rooms
+        arrival.ifPresent(added -> {
+            followers.wake(name);
+            onRetained.accept(added.bytes()); // outside the lock, because it may lock other rooms
+        });
         return arrival.isPresent();
     }
 
-    private synchronized Optional<Arrival> add(ChatMessage message, Optional<Chat.Origin> origin) {
-        touch();
-        boolean isKnown = state.covers(message);
-        if (!state.add(message)) {
-            if (!isKnown) {
-                interruptFollowers();
+    private Optional<Arrival> add(ChatMessage message, Optional<Chat.Origin> origin) {
+        return lock.get(() -> {
+            touch();
+            boolean isKnown = state.covers(message);
+            if (!state.add(message)) {
+                if (!isKnown) {
+                    interruptFollowers();
+                }
+                return Optional.empty();
             }
-            return Optional.empty();
-        }
-        history.publish();
-        arrived++;
-        Arrival arrival = new Arrival(message, origin, new ChatPosition.Seen(state.end()).text());
-        lately.add(arrival);
-        latelyBytes += arrival.bytes();
-        if (lately.size() > FOLLOWED_MAX) {
-            latelyBytes -= lately.remove().bytes();
-        }
-        notifyAll();
-        return Optional.of(arrival);
+            history.publish();
+            arrived++;
+            Arrival arrival = new Arrival(message, origin, new ChatPosition.Seen(state.end()).text());
+            lately.add(arrival);
+            latelyBytes += arrival.bytes();
+            if (lately.size() > FOLLOWED_MAX) {
+                latelyBytes -= lately.remove().bytes();
+            }
+            return Optional.of(arrival);
+        });
     }
 
     @Override
-    public synchronized long shrinkTo(long bytesMax) {
-        while (latelyBytes > bytesMax) {
-            latelyBytes -= lately.remove().bytes();
-        }
-        return latelyBytes;
+    public long shrinkTo(long bytesMax) {
+        return lock.get(() -> {
+            while (latelyBytes > bytesMax) {
+                latelyBytes -= lately.remove().bytes();
+            }
+            return latelyBytes;
+        });
     }
 
     private void touch() {
@@ -119,7 +132,7 @@ final class Room implements RetentionLimit.Buffer {
     private void interruptFollowers() {
         arrived++;
         shrinkTo(0);
-        notifyAll();
+        followers.wake(name);
     }
 
     /** See {@link RoomState#settle}. */
@@ -143,22 +156,24 @@ final class Room implements RetentionLimit.Buffer {
      *
      * @return false if the tables are damaged, so that some of the messages may remain
      */
-    synchronized boolean erase(Erasure erasure) {
-        try {
-            if (state.erase(erasure)) {
-                shrinkTo(0);
+    boolean erase(Erasure erasure) {
+        return lock.get(() -> {
+            try {
+                if (state.erase(erasure)) {
+                    shrinkTo(0);
+                }
+                return true;
+            } catch (DamagedTables known) {
+                return false;
+            } finally {
+                history.publish();
+                touch();
             }
-            return true;
-        } catch (DamagedTables known) {
-            return false;
-        } finally {
-            history.publish();
-            touch();
-        }
+        });
     }
 
-    synchronized boolean isBlank() {
-        return state.isBlank();
+    boolean isBlank() {
+        return lock.get(state::isBlank);
     }
 
     /** See {@link RoomState#retain}. */
@@ -167,52 +182,59 @@ final class Room implements RetentionLimit.Buffer {
     }
 
     /** What does not verify is read before anything changes; the next start begins with other tables. */
-    private synchronized void giveUp(BooleanSupplier change) {
-        try {
-            if (change.getAsBoolean()) {
-                history.publish();
-                touch();
+    private void giveUp(BooleanSupplier change) {
+        lock.run(() -> {
+            try {
+                if (change.getAsBoolean()) {
+                    history.publish();
+                    touch();
+                }
+            } catch (DamagedTables known) {
+                return;
             }
-        } catch (DamagedTables known) {
-            return;
-        }
+        });
     }
 
     /** What is to be written down, once; empty when nothing changed. */
-    synchronized Optional<RoomState> takeChanged() {
-        boolean was = changed;
-        changed = false;
-        return was ? Optional.of(state) : Optional.empty();
+    Optional<RoomState> takeChanged() {
+        return lock.get(() -> {
+            boolean was = changed;
+            changed = false;
+            return was ? Optional.of(state) : Optional.empty();
+        });
     }
 
     // -- what is there --------------------------------------------------------------------------------------------
 
-    synchronized boolean covers(ChatMessage message) {
-        return state.covers(message);
+    boolean covers(ChatMessage message) {
+        return lock.get(() -> state.covers(message));
     }
 
-    synchronized Coverage lacking(Coverage theirs) {
-        return state.lacking(theirs);
+    Coverage lacking(Coverage theirs) {
+        return lock.get(() -> state.lacking(theirs));
     }
 
     /** Whether another one gave up something that this one does not know of. */
-    synchronized boolean learnsFrom(RoomState.Held theirs) {
-        return theirs.floor().compareTo(state.floor()) > 0 || !state.coversAll(theirs.forgotten());
+    boolean learnsFrom(RoomState.Held theirs) {
+        return lock.get(() -> theirs.floor().compareTo(state.floor()) > 0 || !state.coversAll(theirs.forgotten()));
     }
 
     /** See {@link RoomState#digest}; made anew only after a change, for all rooms are asked for it twice a second. */
-    synchronized Bytes digest() {
-        Bytes known = digest.orElseGet(state::digest);
-        digest = Optional.of(known);
-        return known;
+    Bytes digest() {
+        return lock.get(() -> {
+            Bytes known = digest.orElseGet(state::digest);
+            digest = Optional.of(known);
+            return known;
+        });
     }
 
-    synchronized RoomState.Held held() {
-        return state.held();
+    RoomState.Held held() {
+        return lock.get(state::held);
     }
 
-    synchronized Chat.RoomInfo info() {
-        return new Chat.RoomInfo(name, state.count(), state.dropped(), state.count() == 0 ? 0 : state.lastAtMillis());
+    Chat.RoomInfo info() {
+        return lock.get(() ->
+                new Chat.RoomInfo(name, state.count(), state.dropped(), state.count() == 0 ? 0 : state.lastAtMillis()));
     }
 
     // -- reading --------------------------------------------------------------------------------------------------
@@ -220,9 +242,11 @@ final class Room implements RetentionLimit.Buffer {
     private record Frozen(ChatHistory.View view, RoomPages pages, long arrived) {}
 
     /** What had arrived is what is in the tables: nothing comes in between. */
-    private synchronized Frozen freeze() {
-        ChatHistory.View view = history.view();
-        return new Frozen(view, state.pages(view.messages(name)), arrived);
+    private Frozen freeze() {
+        return lock.get(() -> {
+            ChatHistory.View view = history.view();
+            return new Frozen(view, state.pages(view.messages(name)), arrived);
+        });
     }
 
     private <T> T read(Function<Frozen, T> reading) {
@@ -288,22 +312,34 @@ final class Room implements RetentionLimit.Buffer {
     }
 
     /** What came behind the cursor; waits for it. Empty when it is out of reach: the reader was too slow. */
-    private synchronized Optional<List<Arrival>> await(long cursor, int limit, Duration patience)
-            throws InterruptedException {
-        if (cursor == arrived) {
-            wait(Math.max(1, patience.toMillis()));
+    private Optional<List<Arrival>> await(long cursor, int limit, Duration patience) throws InterruptedException {
+        // Registers before looking, so that a message between the look and the wait is not missed.
+        CountDownLatch arrival = followers.add(name);
+        try {
+            Optional<List<Arrival>> unread = after(cursor, limit);
+            boolean isIdle = unread.filter(List::isEmpty).isPresent();
+            return isIdle && arrival.await(Math.max(1, patience.toMillis()), TimeUnit.MILLISECONDS)
+                    ? after(cursor, limit)
+                    : unread;
+        } finally {
+            followers.remove(name, arrival);
         }
-        long first = arrived - lately.size();
-        if (cursor < first) {
-            return Optional.empty();
-        }
-        // Followers are usually near the end.
-        List<Arrival> unread = new ArrayList<>();
-        Iterator<Arrival> newestFirst = lately.descendingIterator();
-        while (unread.size() < arrived - cursor) {
-            unread.add(newestFirst.next());
-        }
-        return Optional.of(unread.reversed().subList(0, Math.min(limit, unread.size())));
+    }
+
+    private Optional<List<Arrival>> after(long cursor, int limit) {
+        return lock.get(() -> {
+            long first = arrived - lately.size();
+            if (cursor < first) {
+                return Optional.empty();
+            }
+            // Followers are usually near the end.
+            List<Arrival> unread = new ArrayList<>();
+            Iterator<Arrival> newestFirst = lately.descendingIterator();
+            while (unread.size() < arrived - cursor) {
+                unread.add(newestFirst.next());
+            }
+            return Optional.of(unread.reversed().subList(0, Math.min(limit, unread.size())));
+        });
     }
 
     /** Reads on from a cursor. One thread. */
@@ -350,14 +386,14 @@ final class Room implements RetentionLimit.Buffer {
 
         /** Returns to the room's positions once the node has caught up. Returns false if the follower has missed a message. */
         private boolean tryRejoin(ReadPosition own) {
-            synchronized (Room.this) {
+            return lock.get(() -> {
                 if (cursor != arrived) {
                     return true;
                 }
                 ReadPosition end = state.endFor(own);
                 ahead = end.equals(state.end()) ? Optional.empty() : Optional.of(end);
                 return end.count() <= own.count();
-            }
+            });
         }
 
         private List<Chat.Followed> unread(List<Arrival> arrivals) {
