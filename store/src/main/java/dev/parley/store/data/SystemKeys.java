@@ -31,6 +31,7 @@ import java.util.HexFormat;
  *   compacted                   8 reads below this revision are refused; absent: 0, all history is kept
  *   time                        8 agreed time, Unix ms; absent before the first tick
  *   time-jump                   8 the agreed time minus the age before the last jump ahead, see {@link ClusterClock}
+ *   time-long-jump              8 the same for the newest long jump before that one
  *   tick                        8 the leader's last tick, Unix ms; absent before the first
  *   age                         8 by which answers are forgotten, ms, see {@link ClusterClock}
  *   ages                        which revision was the newest at which age, see {@link RevisionAges}
@@ -115,6 +116,7 @@ public final class SystemKeys {
     public static final Bytes COMPACTED = Bytes.utf8("compacted");
     public static final Bytes TIME = Bytes.utf8("time");
     public static final Bytes TIME_JUMP = Bytes.utf8("time-jump");
+    public static final Bytes TIME_LONG_JUMP = Bytes.utf8("time-long-jump");
     public static final Bytes TICK = Bytes.utf8("tick");
     public static final Bytes AGE = Bytes.utf8("age");
     public static final Bytes AGES = Bytes.utf8("ages");

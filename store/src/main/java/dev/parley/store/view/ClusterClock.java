@@ -1,10 +1,13 @@
 package dev.parley.store.view;
 
 import dev.parley.store.command.EntryCodec;
+import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.StateMap;
 import dev.parley.store.data.SystemKeys;
+import java.time.Duration;
+import java.util.OptionalLong;
 
 /**
  * The agreed time, for people. A batch cannot move it further than {@link Limits#CLOCK_LEAD_MAX} beyond the leader's last tick, so a
@@ -23,6 +26,9 @@ public final class ClusterClock {
 
     /** A smaller difference between the leader's clock and the agreed time is skew, or an election. */
     private static final long JUMP_MILLIS_MIN = 60_000;
+
+    /** Few outages last this long. Shorter jumps are not kept, because each one lets a slow clock pass for a repaired one. */
+    private static final long LONG_JUMP_MILLIS_MIN = Duration.ofDays(7).toMillis();
 
     private ClusterClock() {}
 
@@ -50,20 +56,50 @@ public final class ClusterClock {
 
     /**
      * A tick that is far ahead follows either an outage or a wrong clock, and only later ticks show which. If they come back, so does the
-     * agreed time, which would otherwise stand still until the calendar had caught up with it. A tick counts as such a correction only if
-     * it reaches the time before the jump plus the age since then. An earlier one comes from a clock that is behind.
+     * agreed time, which would otherwise stand still until the calendar had caught up with it.
      */
     private static void followJump(StateMap map, long tick) {
         long agreed = ClusterState.timeMillis(map);
         if (agreed > 0 && tick - agreed > JUMP_MILLIS_MIN) {
-            SystemKeys.putNumber(map, SystemKeys.TIME_JUMP, agreed - ageMillis(map));
+            rememberJump(map, agreed);
         } else if (agreed - tick > JUMP_MILLIS_MIN
-                && map.cell(SystemKeys.TIME_JUMP).isPresent()) {
-            long withoutJump = SystemKeys.number(map, SystemKeys.TIME_JUMP, 0) + ageMillis(map);
-            if (tick >= withoutJump - JUMP_MILLIS_MIN) {
-                SystemKeys.putNumber(map, SystemKeys.TIME, tick);
-            }
+                && (reverts(map, SystemKeys.TIME_JUMP, tick) || reverts(map, SystemKeys.TIME_LONG_JUMP, tick))) {
+            SystemKeys.putNumber(map, SystemKeys.TIME, tick);
         }
+    }
+
+    /** An outage while the clock is still far ahead, as in a first attempt to repair it, must not hide the long jump. */
+    private static void rememberJump(StateMap map, long agreed) {
+        long withoutLast = timeWithout(map, SystemKeys.TIME_JUMP).orElse(agreed);
+        if (prefersNearestTime(map) && agreed - withoutLast > LONG_JUMP_MILLIS_MIN) {
+            SystemKeys.putNumber(map, SystemKeys.TIME_LONG_JUMP, withoutLast - ageMillis(map));
+        }
+        SystemKeys.putNumber(map, SystemKeys.TIME_JUMP, agreed - ageMillis(map));
+    }
+
+    /**
+     * A repaired clock shows at least the time without the jump, and more if it was repaired during an outage. If the jump itself was an
+     * outage, the same tick comes from a clock that is behind. The explanation that needs the smaller error wins.
+     */
+    private static boolean reverts(MapView view, Bytes jump, long tick) {
+        OptionalLong withoutJump = timeWithout(view, jump);
+        if (withoutJump.isEmpty()) {
+            return false;
+        }
+        long unexplained = tick - withoutJump.getAsLong();
+        return unexplained >= -JUMP_MILLIS_MIN
+                && (!prefersNearestTime(view) || unexplained < ClusterState.timeMillis(view) - tick);
+    }
+
+    /** The time before the jump plus the age since then. */
+    private static OptionalLong timeWithout(MapView view, Bytes jump) {
+        return view.cell(jump).isPresent()
+                ? OptionalLong.of(SystemKeys.number(view, jump, 0) + ageMillis(view))
+                : OptionalLong.empty();
+    }
+
+    private static boolean prefersNearestTime(MapView view) {
+        return ClusterState.formatLevel(view) >= EntryCodec.LEVEL_OF_NEAREST_TIME;
     }
 
     /** The leader's clock at its last tick, or 0 before the first. Unlike the agreed time, it follows every step back. */
