@@ -92,7 +92,7 @@ public record ChangeFootprint(Set<String> reads, Set<String> invalidates) {
     }
 
     /** All paths without a slash have the empty root. */
-    private static String rootOf(String path) {
+    public static String rootOf(String path) {
         return path.substring(0, Math.max(0, path.indexOf('/')));
     }
 

@@ -28,7 +28,7 @@ public final class ChangeQueue {
      * @param latestStart the time after which the change no longer waits or tries again
      * @param beforeWait runs before each wait, and may refuse the change by throwing
      */
-    public ChangeTurn newTurn(long latestStart, Runnable beforeWait) {
-        return new ChangeTurn(this, latestStart, beforeWait);
+    public ChangeTurn newTurn(ChangedPaths paths, long latestStart, Runnable beforeWait) {
+        return new ChangeTurn(this, paths, latestStart, beforeWait);
     }
 }

@@ -19,6 +19,7 @@ public final class ChangeTurn implements AutoCloseable {
     private static final int ATTEMPTS_PER_TURN = 4;
 
     private final ChangeQueue queue;
+    private final ChangedPaths paths;
     private final long latestStart;
     private final Runnable beforeWait;
     private LocalChangeOrder.@Nullable Place place;
@@ -27,8 +28,9 @@ public final class ChangeTurn implements AutoCloseable {
     private long end;
     private long proposal;
 
-    ChangeTurn(ChangeQueue queue, long latestStart, Runnable beforeWait) {
+    ChangeTurn(ChangeQueue queue, ChangedPaths paths, long latestStart, Runnable beforeWait) {
         this.queue = queue;
+        this.paths = paths;
         this.latestStart = latestStart;
         this.beforeWait = beforeWait;
     }
@@ -61,13 +63,13 @@ public final class ChangeTurn implements AutoCloseable {
 
     private Optional<Refusal> acquire(ChangeFootprint footprint, Duration length) {
         LocalChangeOrder.Place own =
-                place != null ? place : queue.local.enter(footprint).orElse(null);
+                place != null ? place : queue.local.enter(footprint, paths).orElse(null);
         if (own == null) {
             return Optional.of(Refusal.QUEUE_FULL);
         }
         place = own;
         Optional<Refusal> refusal =
-                own.wasFirst && !isContested(footprint) ? Optional.empty() : waitInLine(own, length);
+                own.wasFirst() && !isContested(footprint) ? Optional.empty() : waitInLine(own, length);
         end = now() + length.toNanos();
         own.holdUntil(OptionalLong.of(end));
         return refusal;

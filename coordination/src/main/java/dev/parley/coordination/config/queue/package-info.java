@@ -4,9 +4,9 @@
  * <p>The commit's {@code CommitGuard} ensures correctness. Without a queue, however, each commit would void all conflicting changes, so the
  * work would be quadratic, and a change with a slow check would never succeed beside quick ones.
  *
- * <p>A change first waits in {@code LocalChangeOrder} for the earlier conflicting changes of its own node. Usually it then runs at once. If it
- * has been overtaken, or if it finds a conflicting reservation, it reserves a place in the log, and waits in {@code ClusterChangeOrder} for
- * the other nodes. Changes that do not meet therefore add nothing to the log.
+ * <p>A change first waits in {@code LocalChangeOrder} for the conflicting changes of its own node, where the services take turns. Usually it
+ * then runs at once. If it has been overtaken, or if it finds a conflicting reservation, it reserves a place in the log, and waits in
+ * {@code ClusterChangeOrder} for the other nodes. Changes that do not meet therefore add nothing to the log.
  *
  * <p>Every {@code ChangeTurn} is limited in time, so a slow check or a dead node delays other changes only briefly. A change that exceeds its
  * turn goes on, and gets a longer turn if it is overtaken. A proposal that needs an absent voter gives up its turn.

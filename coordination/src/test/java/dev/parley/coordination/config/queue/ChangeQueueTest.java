@@ -62,14 +62,18 @@ final class ChangeQueueTest {
         return ChangeFootprint.ofScope(ConfigScope.prefix(Bytes.utf8(name + "/")));
     }
 
+    private static ChangedPaths paths(String service) {
+        return ChangedPaths.of(ConfigScope.prefix(Bytes.utf8(service + "/")));
+    }
+
     private static ChangeTurn takeAtOnce(ChangeQueue queue, String service) {
-        ChangeTurn turn = queue.newTurn(LATEST_START, () -> Assertions.fail("the change had to wait"));
+        ChangeTurn turn = queue.newTurn(paths(service), LATEST_START, () -> Assertions.fail("the change had to wait"));
         assertEquals(GRANTED, turn.await(service(service)));
         return turn;
     }
 
     private static ChangeTurn takeAfterLosingOnce(ChangeQueue queue, String service) {
-        ChangeTurn turn = queue.newTurn(LATEST_START, () -> {});
+        ChangeTurn turn = queue.newTurn(paths(service), LATEST_START, () -> {});
         assertEquals(GRANTED, turn.await(service(service)));
         assertEquals(GRANTED, turn.await(service(service)));
         return turn;
@@ -77,7 +81,7 @@ final class ChangeQueueTest {
 
     private Waiter enqueue(ChangeQueue queue, String service) throws InterruptedException {
         var waiting = new CountDownLatch(1);
-        ChangeTurn turn = queue.newTurn(LATEST_START, waiting::countDown);
+        ChangeTurn turn = queue.newTurn(paths(service), LATEST_START, waiting::countDown);
         var waiter = new Waiter(turn, requests.submit(() -> turn.await(service(service))));
         assertTrue(waiting.await(1, TimeUnit.MINUTES), "the change did not wait");
         return waiter;
@@ -126,6 +130,23 @@ final class ChangeQueueTest {
         shared.turn().close();
         assertEquals(GRANTED, later.result().get());
         assertEquals(0, reservations());
+    }
+
+    @Test
+    void aFullBacklogNeitherHoldsUpNorRefusesASharedChangeOrABystander() throws Exception {
+        ChangeTurn first = takeAtOnce(here, "shop");
+        Waiter second = enqueue(here, "shop");
+        for (int i = 1; i < LocalChangeOrder.AHEAD_MAX; i++) {
+            enqueue(here, "shop");
+        }
+        Waiter shared = enqueue(here, "application");
+        Waiter bystander = enqueue(here, "billing");
+
+        first.close();
+        assertEquals(GRANTED, shared.result().get());
+        shared.turn().close();
+        assertEquals(GRANTED, bystander.result().get());
+        assertEquals(GRANTED, second.result().get());
     }
 
     @Test
@@ -188,11 +209,11 @@ final class ChangeQueueTest {
             }
             assertEquals(
                     Optional.of(Refusal.QUEUE_FULL),
-                    here.newTurn(LATEST_START, () -> {}).await(service(service)));
+                    here.newTurn(paths(service), LATEST_START, () -> {}).await(service(service)));
         }
         takeAtOnce(here, "shop");
         assertEquals(
                 Optional.of(Refusal.QUEUE_FULL),
-                here.newTurn(LATEST_START, () -> {}).await(service("shop")));
+                here.newTurn(paths("shop"), LATEST_START, () -> {}).await(service("shop")));
     }
 }

@@ -94,7 +94,7 @@ public final class ChangeAttempts {
      * @throws Problem if the computation refuses the change, or if the change gets no turn
      */
     public Optional<ConfigProposer.Proposed> run(ChangeComputation computation) {
-        try (ChangeTurn turn = queue.newTurn(latestStart, () -> charge(computation))) {
+        try (ChangeTurn turn = queue.newTurn(computation.paths(), latestStart, () -> charge(computation))) {
             for (long attempt = 0; ; attempt++) {
                 Optional<Result> result = remembered(attempt);
                 if (result.isEmpty()) {

@@ -1,5 +1,6 @@
 package dev.parley.http.api.config;
 
+import dev.parley.coordination.config.queue.ChangedPaths;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.config.ChangeFootprint;
@@ -11,6 +12,8 @@ import java.util.function.Supplier;
 /** Computes and checks a change of the configuration. {@link ChangeAttempts} calls it again whenever another change came first. */
 public interface ChangeComputation {
     ChangeFootprint footprint(MapView view);
+
+    ChangedPaths paths();
 
     /**
      * Returns the command for the node's newest state, or empty if there is nothing to submit. The command must name the revision that was
@@ -24,11 +27,17 @@ public interface ChangeComputation {
     List<ConfigChange> retained();
 
     /** A computation that always has a command, and whose footprint does not depend on the state. */
-    static ChangeComputation of(ChangeFootprint footprint, List<ConfigChange> retained, Supplier<Command> command) {
+    static ChangeComputation of(
+            ChangeFootprint footprint, ChangedPaths paths, List<ConfigChange> retained, Supplier<Command> command) {
         return new ChangeComputation() {
             @Override
             public ChangeFootprint footprint(MapView view) {
                 return footprint;
+            }
+
+            @Override
+            public ChangedPaths paths() {
+                return paths;
             }
 
             @Override

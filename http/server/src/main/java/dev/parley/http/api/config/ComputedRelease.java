@@ -1,6 +1,7 @@
 package dev.parley.http.api.config;
 
 import dev.parley.coordination.config.ConfigProposer;
+import dev.parley.coordination.config.queue.ChangedPaths;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.message.Params;
@@ -89,6 +90,11 @@ public final class ComputedRelease implements ChangeComputation {
     @Override
     public ChangeFootprint footprint(MapView view) {
         return ChangeFootprint.ofScope(scope);
+    }
+
+    @Override
+    public ChangedPaths paths() {
+        return ChangedPaths.of(scope);
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.parley.coordination.config.ConfigChecker.Fault;
 import dev.parley.coordination.config.ConfigProposer;
 import dev.parley.coordination.config.ConfigProposer.Agreement;
 import dev.parley.coordination.config.queue.ChangeQueue;
+import dev.parley.coordination.config.queue.ChangedPaths;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.caller.Caller;
@@ -100,6 +101,11 @@ public record ConfigChanges(
         @Override
         public ChangeFootprint footprint(MapView view) {
             return ChangeFootprint.ofValues(view, change.changes());
+        }
+
+        @Override
+        public ChangedPaths paths() {
+            return ChangedPaths.of(change.changes(), List.of());
         }
 
         @Override

@@ -1,5 +1,6 @@
 package dev.parley.http.api.config;
 
+import dev.parley.coordination.config.queue.ChangedPaths;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.WriteHeaders;
@@ -141,6 +142,7 @@ public final class ConfigSchemaResource implements Resource {
                 request, conditions.before(new ConfigCommand.PutSchema(prefix, schema, revision)));
         Result result = attempts.runWithoutVote(ChangeComputation.of(
                 ChangeFootprint.ofSchema(prefix),
+                ChangedPaths.of(List.of(), List.of(prefix)),
                 List.of(new ConfigChange(prefix, Optional.of(schema))),
                 () -> checkedAt.apply(force ? 0 : judge(request, attempts, prefix, schema))));
         return Outcomes.answer(result, ConfigChanges.asked(request.caller(), checkedAt.apply(0)));

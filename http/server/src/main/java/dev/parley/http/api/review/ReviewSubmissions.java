@@ -2,6 +2,7 @@ package dev.parley.http.api.review;
 
 import dev.parley.coordination.config.ConfigProposer;
 import dev.parley.coordination.config.HealthQueries;
+import dev.parley.coordination.config.queue.ChangedPaths;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.WriteHeaders;
@@ -152,8 +153,9 @@ final class ReviewSubmissions {
     ConfigProposer.Proposed approve(long id, ReviewedChange change) {
         var attempts = new ChangeAttempts(changes, request, headers, Bytes.EMPTY, timeout);
         attempts.catchUp();
-        return attempts.run(
-                        ChangeComputation.of(ChangeFootprint.ofReview(change), change.changes(), () -> approval(id)))
+        ChangedPaths paths = ChangedPaths.of(change.changes(), change.schemaPrefixes());
+        return attempts.run(ChangeComputation.of(
+                        ChangeFootprint.ofReview(change), paths, change.changes(), () -> approval(id)))
                 .orElseThrow();
     }
 
