@@ -143,6 +143,12 @@ public final class ConfigHistoryCommand extends AskingCommand {
                     note("changes before revision " + completeSince
                             + " may be missing, because the history no longer has all of them");
                 }
+                if (since.isPresent()) {
+                    cursors.stream()
+                            .flatMap(cursor -> cursor.doubtAbout(oldest).stream())
+                            .findFirst()
+                            .ifPresent(doubt -> note(doubt + "; leave out --since to see all changes"));
+                }
                 return items;
             }
             if (!items.isEmpty() && items.size() + release.size() > count) {

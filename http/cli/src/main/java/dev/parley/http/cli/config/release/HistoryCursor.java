@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 
 /** Walks through the history of a path or prefix, newest first, and fetches further pages as they are needed. */
 public final class HistoryCursor {
@@ -20,6 +21,7 @@ public final class HistoryCursor {
     private final String target;
     private final Instant now;
     private final Deque<JsonNode> items = new ArrayDeque<>();
+    private final FallingDates dates = new FallingDates();
     private long next;
     private long completeSince;
 
@@ -36,7 +38,10 @@ public final class HistoryCursor {
     }
 
     private void add(JsonNode page) {
-        page.path("items").forEach(items::add);
+        for (JsonNode item : page.path("items")) {
+            items.add(item);
+            dates.addOlder(item.path("revision").asLong(), timeOf(List.of(item)));
+        }
         next = page.path("next").asLong();
         completeSince = page.path("complete_since").asLong();
     }
@@ -44,9 +49,21 @@ public final class HistoryCursor {
     /** The revision of the next item; 0 at the end of the history. */
     public long revision() {
         while (items.isEmpty() && next > 0) {
-            add(command.get(target + "&before=" + next).json());
+            fetchPage();
         }
         return items.isEmpty() ? 0 : items.element().path("revision").asLong();
+    }
+
+    private void fetchPage() {
+        add(command.get(target + "&before=" + next).json());
+    }
+
+    /** Call this after a walk back to a time. The dates may fall just beyond the walk's end, so it looks one page further. */
+    Optional<String> doubtAbout(Instant time) {
+        if (next > 0) {
+            fetchPage();
+        }
+        return dates.doubtAbout(time);
     }
 
     /** Removes and returns the items of a revision, if they come next. */

@@ -121,6 +121,8 @@ public final class RollbackCommand extends RevertingCommand {
                 revision = history.revision()) {
             if (!HistoryCursor.timeOf(history.take(revision)).isAfter(time)) {
                 note("the last change up to " + time + " is revision " + revision);
+                history.doubtAbout(time)
+                        .ifPresent(doubt -> warn(doubt + "; check parley config history, and name a revision"));
                 return revision;
             }
         }
