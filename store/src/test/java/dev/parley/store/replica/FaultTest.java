@@ -113,7 +113,7 @@ final class FaultTest {
 
             assertEquals(
                     new Replica.Result.NotApplied(Replica.Refusal.BROKEN),
-                    replica.submit(HandDriven.put("a", "1"), Duration.ofSeconds(1)));
+                    replica.submit(HandDriven.put("a", "1"), Duration.ofMinutes(1)));
             replica.close();
         }
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.gossip.chat.ClusterKnowledge;
 import dev.parley.http.server.HttpReply;
+import dev.parley.http.server.ShortTimeout;
 import dev.parley.http.server.TestServer;
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +35,8 @@ final class ChatCopyApiTest implements ClusterKnowledge {
             JsonNode health = server.get("/v1/health").json();
             assertEquals("degraded", health.get("status").asText());
             assertTrue(health.at("/findings/0/what").asText().contains("being copied"));
-            HttpReply refused = server.post("/v1/members/n2:replace?by=n1&timeout=200ms", "");
+            HttpReply refused =
+                    ShortTimeout.untilDecided(timeout -> server.post("/v1/members/n2:replace?by=n1&" + timeout, ""));
             assertEquals(409, refused.status());
             assertTrue(refused.body().contains("being copied"), refused.body());
 

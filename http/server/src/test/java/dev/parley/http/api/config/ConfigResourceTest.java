@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.FixedReplica;
 import dev.parley.http.server.FixedView;
 import dev.parley.http.server.HttpReply;
+import dev.parley.http.server.ShortTimeout;
 import dev.parley.http.server.SseClient;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.command.Command;
@@ -33,6 +34,8 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -154,7 +157,7 @@ class ConfigResourceTest {
     void withoutEnoughVotesInTimeNothingIsChanged() {
         put("a", "1");
         silentMember("n2");
-        HttpReply refused = server.put("/v1/config/a?timeout=200ms", "2");
+        HttpReply refused = withOneVote(timeout -> server.put("/v1/config/a?" + timeout, "2"));
         assertProblem(503, "too-few-votes", refused);
         assertTrue(refused.header("Retry-After").isPresent());
         assertEquals("ack", refused.json().at("/votes/n1/vote").asText());
@@ -168,14 +171,20 @@ class ConfigResourceTest {
         assertEquals("1", server.get("/v1/config/a").body());
         assertEquals(200, server.put("/v1/config/a?quorum=1", "3").status());
         assertProblem(422, "quorum-too-large", server.put("/v1/config/a?quorum=3", "3"));
-        assertProblem(503, "too-few-votes", server.put("/v1/config/a?quorum=all&timeout=100ms", "4"));
-        assertProblem(503, "too-few-votes", server.delete("/v1/config/a?timeout=100ms"));
+        assertProblem(
+                503, "too-few-votes", withOneVote(timeout -> server.put("/v1/config/a?quorum=all&" + timeout, "4")));
+        assertProblem(503, "too-few-votes", withOneVote(timeout -> server.delete("/v1/config/a?" + timeout)));
+    }
+
+    private static HttpReply withOneVote(Function<String, HttpReply> request) {
+        return ShortTimeout.until(reply -> reply.json().at("/votes/n1").has("vote"), request);
     }
 
     @Test
     void whoHasItNotIsNamedWhenItWasAskedFor() {
         silentMember("n2");
-        HttpReply reply = server.put("/v1/config/a?quorum=1&applied=all&timeout=300ms", "1");
+        HttpReply reply =
+                ShortTimeout.untilDecided(timeout -> server.put("/v1/config/a?quorum=1&applied=all&" + timeout, "1"));
         assertEquals(202, reply.status(), reply::toString);
         assertEquals("[\"n2\"]", reply.json().get("pending").toString());
         assertEquals("1", server.get("/v1/config/a").body());
@@ -197,13 +206,21 @@ class ConfigResourceTest {
     @Test
     void aRefusalIsToldAgainAsSuchUnderItsIdempotencyKey() {
         silentMember("n2");
-        HttpReply refused = server.put("/v1/config/a?timeout=1s", "1", "Idempotency-Key: few");
+        var lastTimeout = new AtomicReference<String>();
+        HttpReply refused = withOneVote(timeout -> {
+            lastTimeout.set(timeout);
+            return putOnce(timeout);
+        });
         assertProblem(503, "too-few-votes", refused);
         assertFalse(refused.header("Idempotent-Replay").isPresent());
-        HttpReply again = server.put("/v1/config/a?timeout=1s", "1", "Idempotency-Key: few");
+        HttpReply again = putOnce(lastTimeout.get());
         assertProblem(503, "too-few-votes", again);
         assertEquals("true", again.header("Idempotent-Replay").orElseThrow());
         assertEquals(refused.json().get("proposal"), again.json().get("proposal"));
+    }
+
+    private HttpReply putOnce(String timeout) {
+        return server.put("/v1/config/a?" + timeout, "1", "Idempotency-Key: " + timeout);
     }
 
     @Test

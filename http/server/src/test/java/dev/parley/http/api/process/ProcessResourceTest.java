@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.ProcessNode;
+import dev.parley.http.server.ShortTimeout;
 import dev.parley.http.server.SseClient;
 import dev.parley.http.server.TestServer;
 import java.nio.file.Path;
@@ -219,8 +220,8 @@ final class ProcessResourceTest {
         assertEquals(
                 201, singleton("registered", ",\"wait_for\":\"registered\"").status());
         // Nobody has this label, so it stays pending.
-        HttpReply pending = server.post(
-                "/v1/singletons?timeout=50ms", heartbeat("nowhere", ",\"placement\":{\"labels\":[\"gpu=yes\"]}"));
+        HttpReply pending = ShortTimeout.untilDecided(timeout -> server.post(
+                "/v1/singletons?" + timeout, heartbeat("nowhere", ",\"placement\":{\"labels\":[\"gpu=yes\"]}")));
         assertEquals(202, pending.status(), pending::toString);
         assertEquals("pending", pending.json().get("state").asText());
         assertTrue(pending.json().get("node").isNull());
