@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Compares the changes of the configuration in two builds, each with three nodes. Needs Linux.
 
-    consistency-tests/benchmarks/config-changes/compare.py OTHER_LAUNCHER [rounds, 20 by default]
+    consistency-tests/benchmarks/config-changes/compare.py OTHER_LAUNCHER [rounds, 20 by default] [part of the names of rows]
 
 The two clusters take turns in short rounds, so that a drift of the machine affects both. Run `parley train` for both builds first.
 """
@@ -10,6 +10,7 @@ import concurrent.futures
 import contextlib
 import http.client
 import itertools
+import json
 import os
 import pathlib
 import re
@@ -26,6 +27,8 @@ from collections.abc import Callable, Iterator
 PORT = int(os.environ.get("PORT", "24601"))
 WATCHERS = 1_000
 PARALLEL = 100
+SERVICES = 1_000
+LETTERS = str.maketrans("0123456789", "abcdefghij")
 VALUES = itertools.count(10**9)
 
 
@@ -51,12 +54,25 @@ class Cluster:
                 sys.exit(f"the change of {path} was refused: {body!r}")
             return sent
 
+    def add_services(self) -> None:
+        for first in range(0, SERVICES, 100):
+            names = itertools.product(range(first, first + 100), ("_base", "prod"), "abcde")
+            changes = [{"path": f"s{i}/{layer}/{name}", "value": 1} for i, layer, name in names]
+            with self.connect(0) as connection:
+                connection.request("POST", "/v1/config-releases?timeout=60s", json.dumps({"changes": changes}))
+                response = connection.getresponse()
+                if response.status >= 300:
+                    sys.exit(f"the services were refused: {response.read()!r}")
+
     def latency_ms(self, path: str, count: int, is_watched: bool = False) -> float:
-        """The mean of the three nodes' medians, because ZooKeeper's leader is quicker than the others."""
+        """The mean of the three nodes' medians, because ZooKeeper's leader is quicker than the others.
+
+        Each change creates an entry if the path contains {}.
+        """
         seconds = []
         for node in range(count):
             value = next(VALUES)
-            sent = self.change(node, path, value)
+            sent = self.change(node, path.format(str(value).translate(LETTERS)), value)
             if is_watched:
                 self.await_all(str(value).encode())
             seconds.append(time.monotonic() - sent)
@@ -120,24 +136,37 @@ def compare(name: str, clusters: list[Cluster], rounds: int, measure: Callable[[
     print(f"{name:<52}{statistics.median(this):>9.1f}{statistics.median(other):>9.1f}{ratio:>7.2f}", flush=True)
 
 
-def main(other_launcher: str, rounds: int) -> None:
+def main(other_launcher: str, rounds: int, part: str) -> None:
     files_max = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
     resource.setrlimit(resource.RLIMIT_NOFILE, (files_max, files_max))
     launcher = str(pathlib.Path(__file__).resolve().parents[3] / "parley")
     with started(launcher, PORT) as this, started(other_launcher, PORT + 20) as other:
         both = [this, other]
+
+        def row(name: str, count: int, measure: Callable[[Cluster], float]) -> None:
+            if part in name:
+                compare(name, both, count, measure)
+
         print(f"{'milliseconds':<52}{'this':>9}{'other':>9}{'ratio':>7}")
-        compare("one change", both, 2 * rounds, lambda cluster: cluster.latency_ms("plain/prod/k", 21))
-        compare("one change with a schema", both, rounds, lambda cluster: cluster.latency_ms("checked/prod/k", 21))
-        compare(f"processor time of {PARALLEL} such changes in sequence", both, 3, lambda cluster: cluster.cost_ms(1))
-        compare(f"processor time of {PARALLEL} such changes at once", both, 3, lambda cluster: cluster.cost_ms(PARALLEL))
+        row("single change", 2 * rounds, lambda cluster: cluster.latency_ms("plain/prod/k", 21))
+        row("single change of a plain path", rounds, lambda cluster: cluster.latency_ms("features/k", 21))
+        row("single new entry", rounds, lambda cluster: cluster.latency_ms("plain/test/{}", 21))
+        row("single change with a schema", rounds, lambda cluster: cluster.latency_ms("checked/prod/k", 21))
+        row(f"processor time of {PARALLEL} such changes in sequence", 3, lambda cluster: cluster.cost_ms(1))
+        row(f"processor time of {PARALLEL} such changes at once", 3, lambda cluster: cluster.cost_ms(PARALLEL))
         for cluster in both:
-            cluster.watch("watched/")
+            cluster.add_services()
+        shared = f"shared by {SERVICES} services"
+        row(f"single change {shared}", rounds, lambda cluster: cluster.latency_ms("application/_base/k", 9))
+        row(f"single new entry {shared}", rounds, lambda cluster: cluster.latency_ms("application/prod/{}", 9))
         name = f"one change, until {WATCHERS} watchers have it"
-        compare(name, both, rounds, lambda cluster: cluster.latency_ms("watched/prod/k", 6, is_watched=True))
+        if part in name:
+            for cluster in both:
+                cluster.watch("watched/")
+            compare(name, both, rounds, lambda cluster: cluster.latency_ms("watched/prod/k", 6, is_watched=True))
 
 
 if __name__ == "__main__":
-    if len(sys.argv) not in (2, 3):
+    if len(sys.argv) not in (2, 3, 4):
         sys.exit(__doc__)
-    main(sys.argv[1], int(sys.argv[2]) if len(sys.argv) == 3 else 20)
+    main(sys.argv[1], int(sys.argv[2]) if len(sys.argv) > 2 else 20, sys.argv[3] if len(sys.argv) > 3 else "")

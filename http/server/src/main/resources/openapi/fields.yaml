@@ -8,6 +8,7 @@ common:
   at: When the change or event occurred
   author: "Who made the change: the authenticated user, or else the header Parley-Author"
   candidate: The name of the candidate, 1 to 128 characters
+  checked: In a plan or a dry run, what the warnings are based on
   comment: A comment for the history, up to 1,000 characters
   content: The content from which the leaf's hash is computed
   content_type: The media type of the value
@@ -62,6 +63,7 @@ common:
   version: The number of puts since the key was created
   votes: The votes, keyed by member name
   wait: How long to wait in the queue, up to 5m; the default is 0s
+  warnings: What the author of the change should know
 
 schemas:
   Problem:
@@ -280,7 +282,6 @@ schemas:
     applied: The members that are known to have applied the change, by name
     pending: The members that have not applied the committed change yet
     rollouts: The roll-outs that a rollback has aborted or left under way
-    warnings: What the author of the change should know
   Vote:
     vote: ack if the member accepted the change, or nack if the member rejected it
     reason: Why the member rejected the change
@@ -494,6 +495,7 @@ schemas:
     current_omitted: True if the current value is omitted to limit the size of the response
   Review:
     id: The id of the review
+    warnings: In the response that opens the review, what its author should know
     state: open, outdated, submitted (the members are voting), applied or rejected
     at: When the review was opened
     paths: The changed paths; a list of reviews shows the first 20
@@ -644,7 +646,6 @@ schemas:
     remaining: For a promotion, the first 1,000 settings that stay different
     remaining_omitted: How many more settings stay different
     rollouts: The roll-outs that are under way where the change applies
-    warnings: What the author of the change should know
   PlannedEntry:
     type: add, change or delete
     path: The path of the entry or setting
@@ -668,8 +669,12 @@ schemas:
     paths: The first 20 of its paths that the caller may read
     action: abort, if a rollback aborts the roll-out, or else keep
   ChangeWarning:
-    type: empties-layer, deletes-secret, loses-access, earlier-secret, other-spelling, unknown-profile, unknown-path, missing-slash, skipped-secret, stays-different, not-restored, partly-restored, left-behind or partly-readable
+    type: drops-values, changes-type, misses-service, empties-layer, deletes-secret, loses-access, earlier-secret, other-spelling, unknown-profile, unknown-path, missing-slash, skipped-secret, stays-different, not-restored, partly-restored, left-behind or partly-readable
     message: A sentence for people, which names paths but no values
+  WarningCheck:
+    complete: Whether the node has examined everything that could cause a warning
+    reason: Why the check is incomplete, which is permission or limit
+    prefixes: The layers that the check has read, for the condition unchanged of the release
   ConfigDifference:
     path: The path of the entry
     type: added, removed or changed

@@ -132,11 +132,11 @@ configuration:
   GET /v1/config-proposals/<id>:
     {id: getConfigProposal, does: Show a proposal and its votes, ask: /v1/config-proposals/1, query: [read], 200: Proposal}
   POST /v1/config-releases:
-    {id: releaseConfig, does: Change several entries at once, needs: "The change needs `write config` on every path, or `read config` in a dry run.", query: [change, dry_run, effect, values], body: Release, example: {changes: [{path: db/host, value: a}, {path: db/port, value: 5432}]}, 200: ConfigChanged, 202: ConfigChanged}
+    {id: releaseConfig, does: Change several entries at once, needs: "The change needs `write config` on every path, or `read config` in a dry run.", query: [change, dry_run, effect, values], headers: [Parley-Source], body: Release, example: {changes: [{path: db/host, value: a}, {path: db/port, value: 5432}]}, 200: ConfigChanged, 202: ConfigChanged}
   POST /v1/config-rollbacks:
     {id: rollBackConfig, does: Revert entries to an earlier revision, needs: "The change needs `write config` on the path or prefix, or else `read config` there and `write config` on the paths that change.", query: [change], body: Rollback, example: {path: db/host, revision: 1}, 200: ConfigChanged, 202: ConfigChanged}
   POST /v1/config-plans:
-    {id: planConfigChange, does: "Show what a change would do, and change nothing", needs: "The plan needs `read config` on the paths that it is about.", query: [timeout, unseal, values], body: PlanRequest, example: {rollback: {prefix: db/, revision: 1}}, 200: ChangePlan}
+    {id: planConfigChange, does: "Show what a change would do, and change nothing", needs: "The plan needs `read config` on the paths that it is about.", query: [timeout, unseal, values], headers: [Parley-Source], body: PlanRequest, example: {rollback: {prefix: db/, revision: 1}}, 200: ChangePlan}
   GET /v1/config-history:
     {id: getConfigHistory, does: List the history of configuration changes, ask: "/v1/config-history?prefix=db/", query: [path, prefix, limit, before, readable, read], answer headers: [Parley-Filtered], 200: ConfigHistory}
   GET /v1/config-diff:
@@ -156,7 +156,7 @@ configuration:
   GET /v1/config-acks:
     {id: listConfigReports, does: List the last report of each client, query: [client, path, prefix, status, page, revision, read], 200: ReportPage}
   POST /v1/config-rollouts:
-    {id: beginRollout, does: Start a roll-out, needs: "The change needs `write config` on every path, or `read config` in a dry run.", query: [quorum, timeout, dry_run, effect, unseal, emergency], body: RolloutPlan, example: {changes: [{path: db/pool, value: 50}], stages: [{percent: 50, for: 10m}]}, 200: Rollout or DryRun, 201: Rollout}
+    {id: beginRollout, does: Start a roll-out, needs: "The change needs `write config` on every path, or `read config` in a dry run.", query: [quorum, timeout, dry_run, effect, unseal, emergency], headers: [Parley-Source], body: RolloutPlan, example: {changes: [{path: db/pool, value: 50}], stages: [{percent: 50, for: 10m}]}, 200: Rollout or DryRun, 201: Rollout}
   GET /v1/config-overview:
     {id: listLayerStates, does: "List the layers with their protections, roll-outs and reviews", query: [application, read], 200: LayerStateList}
   GET /v1/config-overview/<application>:
@@ -184,7 +184,7 @@ configuration:
   POST /v1/config-rollouts/<id>:abort:
     {id: abortRollout, does: Abort a roll-out and revert all clients to the previous value, ask: "/v1/config-rollouts/1:abort", query: [comment, timeout], 200: Rollout}
   DELETE /v1/config/<path>:
-    {id: deleteConfig, does: Delete an entry, ask: /v1/config/db/host, query: [change, comment], answer headers: [Parley-Deleted], 202: ConfigChanged, 204: none}
+    {id: deleteConfig, does: Delete an entry, ask: /v1/config/db/host, query: [change, comment], answer headers: [Parley-Deleted, Parley-Warnings], 202: ConfigChanged, 204: none}
 
 protections and reviews:
   PUT /v1/config-protections:
@@ -192,7 +192,7 @@ protections and reviews:
   GET /v1/config-protections:
     {id: listProtections, does: List the protections, query: [read], 200: ProtectionList}
   POST /v1/config-reviews:
-    {id: openReview, does: Submit a change for review, needs: "The change needs `write config` on every path, and `write schema` or `manage config` for every schema.", query: [quorum, timeout, unseal], body: ReviewRequest, example: {changes: [{path: orders/prod/pool, value: 50}]}, 201: Review}
+    {id: openReview, does: Submit a change for review, needs: "The change needs `write config` on every path, and `write schema` or `manage config` for every schema.", query: [quorum, timeout, unseal], headers: [Parley-Source], body: ReviewRequest, example: {changes: [{path: orders/prod/pool, value: 50}]}, 201: Review}
   GET /v1/config-reviews:
     {id: listReviews, does: List the reviews, query: [state, approvable, read], 200: ReviewList}
   GET /v1/config-reviews/<id>:

@@ -100,6 +100,7 @@ headers:
   Last-Event-ID: Resume a stream after the event with this id
   Parley-Author: The author of the write, which is recorded in the history
   Parley-Comment: The reason for the write, in up to 1,000 characters of percent-encoded UTF-8
+  Parley-Source: The word files, if the changes come from files, in which indexes that run from 0 without a gap name a whole list
   Parley-Client: The name and labels of the client that reads the configuration, such as web-17,zone=a
   Parley-Session: A random name for this run of the client; a client that sends this header must keep reporting during roll-outs
   Parley-Verdict: "How the instance is doing with the version in If-None-Match: trying, healthy, rejected or leaving"
@@ -135,6 +136,7 @@ answer headers:
   (Parley-Missing): [text, "What has no entries, separated by commas: application, and profile:<name> for each such profile"]
   (Parley-Stable): [boolean, "With Parley-Verdict, true if the values contain nothing of an unfinished roll-out and may be cached"]
   (Parley-Rollouts): [text, "With Parley-Session, the ids of the roll-outs whose values the response contains, or none"]
+  (Parley-Warnings): [text, "The warnings of the change, as a JSON array of ChangeWarning objects in ASCII; long messages are shortened"]
   (Preference-Applied): [text, The wait time that the node accepted from the Prefer header]
   (Retry-After): [integer, How many seconds to wait before a retry]
 
@@ -203,13 +205,13 @@ schemas:
   ConfigChange: {path: text, (value): json, (delete): boolean}
   RolloutChange: {path: text, (value): json, (delete): boolean, (previous): json, (previous_omitted): boolean}
   UnchangedSince: {prefixes: [text], since: integer}
-  DryRun: {paths: [text], (targets): TargetList, (effect): ChangeEffect, (obstacles): [ChangeObstacle], (overridden): [ChangeObstacle], (suggested_stages): [Stage]}
+  DryRun: {paths: [text], (targets): TargetList, (effect): ChangeEffect, (obstacles): [ChangeObstacle], (overridden): [ChangeObstacle], (suggested_stages): [Stage], (checked): WarningCheck, (warnings): [ChangeWarning]}
   ChangeObstacle: {type: text, path: text}
   ChangeEffect: {affected: [ProfileEffect], unaffected: integer, omitted: integer, (instances_unknown): boolean}
   ProfileEffect: {application: text, profile: text, differences: integer, added: [text], changed: [text], removed: [text], problems: [text], warnings: [text], (values): [ValueChange]}
   ValueChange: {name: text, (from): json, (to): json, (from_omitted): boolean, (to_omitted): boolean}
   Applied: {after_ms: integer}
-  ConfigChanged: {(path): text, (targets): TargetList, (effect): ChangeEffect, (obstacles): [ChangeObstacle], (overridden): [ChangeObstacle], (suggested_stages): [Stage], (paths): [text], (secrets): [text], (value): json, (revision): integer, (proposal): text, (votes): Votes, (applied): {"*": Applied}, (pending): [text], (rollouts): [RolloutInRange], (warnings): [ChangeWarning]}
+  ConfigChanged: {(path): text, (targets): TargetList, (effect): ChangeEffect, (obstacles): [ChangeObstacle], (overridden): [ChangeObstacle], (suggested_stages): [Stage], (paths): [text], (secrets): [text], (value): json, (revision): integer, (proposal): text, (votes): Votes, (applied): {"*": Applied}, (pending): [text], (rollouts): [RolloutInRange], (checked): WarningCheck, (warnings): [ChangeWarning]}
   Vote: {vote: text, (reason): text}
   Votes: {"*": Vote}
   Proposal: {id: text, state: text, (revision): integer, (reason): text, paths: [text], node: text, at: time, (author): text, (comment): text, required: integer, voters: [text], votes: Votes}
@@ -268,11 +270,12 @@ schemas:
   Undo: {revision: integer, (prefix): text}
   Rename: {application: text, to: text, (keep): boolean}
   Removal: {application: text}
-  ChangePlan: {revision: integer, (release): Release, (comment): text, entries: [PlannedEntry], (layers): [ComparedLayer], (effect): ChangeEffect, (obstacles): [ChangeObstacle], (overridden): [ChangeObstacle], (suggested_stages): [Stage], (targets): TargetList, (stages): [Stage], (remaining): [RemainingDifference], (remaining_omitted): integer, rollouts: [RolloutInRange], warnings: [ChangeWarning]}
+  ChangePlan: {revision: integer, (release): Release, (comment): text, entries: [PlannedEntry], (layers): [ComparedLayer], (effect): ChangeEffect, (obstacles): [ChangeObstacle], (overridden): [ChangeObstacle], (suggested_stages): [Stage], (targets): TargetList, (stages): [Stage], (remaining): [RemainingDifference], (remaining_omitted): integer, rollouts: [RolloutInRange], (checked): WarningCheck, warnings: [ChangeWarning]}
   PlannedEntry: {type: text, path: text, (name): text, (from): json, (to): json, (from_omitted): boolean, (to_omitted): boolean, (inherited_from): text}
   RemainingDifference: {name: text, path: text, reason: text, (source): json, (target): json, (source_omitted): boolean, (target_omitted): boolean}
   RolloutInRange: {id: text, state: text, paths: [text], action: text}
   ChangeWarning: {type: text, message: text}
+  WarningCheck: {complete: boolean, (reason): text, prefixes: [text]}
   ConfigDifference: {path: text, type: text, (from): json, (to): json}
   ConfigDifferences: {from: integer, to: integer, changes: [ConfigDifference]}
   ConfigSchema: {prefix: text, mod_revision: integer}
@@ -288,7 +291,7 @@ schemas:
   SchemaEdit: {prefix: text, (schema): json, (delete): boolean, (force): boolean}
   ReviewSchema: {prefix: text, (schema): json, (delete): boolean, (force): boolean, (current): json, (current_omitted): boolean}
   ReviewChange: {path: text, (value): json, (delete): boolean, (current): json, (current_omitted): boolean}
-  Review: {id: text, state: text, author: text, at: time, comment: text, paths: [text], count: integer, approved_by: [text], approvals_missing: integer, approver_roles: [text], may_approve: boolean, (stages): [Stage], (stop_when): StopWhen, (healthy): text, (reason): text, (rejected_by): text, (revision): integer, (rollout): text, (rollout_state): text, (changes): [ReviewChange], (schemas): [ReviewSchema], (targets): TargetList}
+  Review: {id: text, state: text, author: text, at: time, comment: text, paths: [text], count: integer, approved_by: [text], approvals_missing: integer, approver_roles: [text], may_approve: boolean, (stages): [Stage], (stop_when): StopWhen, (healthy): text, (reason): text, (rejected_by): text, (revision): integer, (rollout): text, (rollout_state): text, (changes): [ReviewChange], (schemas): [ReviewSchema], (targets): TargetList, (warnings): [ChangeWarning]}
   ReviewList: {revision: integer, items: [Review], (filtered): boolean}
 
   RestartIntensity: {(restarts): integer, (within): duration, (on_limit): text}

@@ -1,5 +1,6 @@
 package dev.parley.client;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -29,7 +30,7 @@ public final class ClusterConfig {
      * A change that is in force.
      *
      * @param pending the nodes that did not confirm in time that they have applied the change; empty without {@link #waitingForAll}
-     * @param warnings the node's warnings, for example that another spelling of the name keeps its value. The client also logs them
+     * @param warnings the node's warnings, for example that the change alters the type of a value. The client also logs them
      */
     public record Commit(long revision, List<String> pending, List<String> warnings) {}
 
@@ -182,7 +183,18 @@ public final class ClusterConfig {
             reply.json().path("pending").forEach(node -> pending.add(node.asText()));
             warnings.addAll(reply.json().path("warnings").findValuesAsText("message"));
         }
+        reply.headers().firstValue("Parley-Warnings").ifPresent(header -> warnings.addAll(messagesIn(header)));
         warnings.forEach(warning -> BackgroundLoop.LOG.log(Level.WARNING, warning));
         return new Commit(reply.number("Parley-Revision"), List.copyOf(pending), List.copyOf(warnings));
+    }
+
+    /** The response to a deletion has no body, so its warnings are in a header. */
+    private static List<String> messagesIn(String header) {
+        try {
+            return NodeReply.JSON.readTree(header).findValuesAsText("message");
+        } catch (JsonProcessingException damaged) {
+            // The change is committed, so a header that a proxy has cut short must not make the call fail.
+            return List.of(header);
+        }
     }
 }

@@ -72,7 +72,7 @@ function guarded(release, prefixes, revision) {
 }
 
 /**
- * @param options.intent as for `requestPlan`
+ * @param options.intent and `isFile` as for `requestPlan`
  * @param options.prefixes the change is refused if anything below them has changed after `revision`
  * @param options.headers the condition for a single entry, unless the plan has a condition of its own
  * @param options.option { label, intent, isUseless(plan) }: a checkbox, and the intent that applies instead if the user selects it
@@ -80,7 +80,7 @@ function guarded(release, prefixes, revision) {
  * @param options.delivery whether the change is `staged` at first
  * @returns as `submit`, or { aborted } if only roll-outs were aborted, or undefined if the user cancelled
  */
-export function confirmChange({ title, app, intent, prefixes = [], revision, headers, option = null, warnings = [], details, delivery = {} }) {
+export function confirmChange({ title, app, intent, isFile, prefixes = [], revision, headers, option = null, warnings = [], details, delivery = {} }) {
   const form = deliveryForm(delivery);
   const preview = h('div.plan');
   const verdict = h('div.plan', { role: 'status' });
@@ -97,7 +97,7 @@ export function confirmChange({ title, app, intent, prefixes = [], revision, hea
     form.setPlan(null);
     fill(verdict);
     fill(preview, loading('the effect of the change'));
-    const answer = await requestPlan(chosen()).catch((problem) => ({ problem }));
+    const answer = await requestPlan(chosen(), isFile).catch((problem) => ({ problem }));
     if (turn !== checks) return;
     if (answer.problem) {
       fill(preview);

@@ -13,10 +13,10 @@ export const editing = (changes) => ({ edit: { changes: changes.map(({ path, aft
 export const assigning = (edits) => ({ assign: { values: edits.map(({ layer, name, value, path }) => ({ layer, name, path, ...(value === undefined ? { delete: true } : { value }) })) } });
 
 /** Publishing asks before it replaces a secret, so the plan skips that check. */
-async function send(intent) {
+async function send(intent, headers) {
   try {
     const answer = await fetchRaw('/v1/config-plans', {
-      method: 'POST', body: toJson(intent), params: { values: true, unseal: true }, headers: { 'Content-Type': 'application/json' },
+      method: 'POST', body: toJson(intent), params: { values: true, unseal: true }, headers: { 'Content-Type': 'application/json', ...headers },
     });
     return await answer.text();
   } catch (problem) {
@@ -27,12 +27,13 @@ async function send(intent) {
 }
 
 /**
+ * @param isFile whether the changes come from the text of a whole file, whose indexes name whole lists
  * @returns the node's plan. Its values keep all their digits, as in lib/json.js, and `from` and `to` are named `before` and `after`.
  *     `release` is a Map, or undefined if no entry changes. `paths` are those of the release, and `aborts` the roll-outs to abort first.
  * @throws Problem
  */
-export async function requestPlan(intent) {
-  const text = await send(intent);
+export async function requestPlan(intent, isFile = false) {
+  const text = await send(intent, isFile ? { 'Parley-Source': 'files' } : {});
   const plan = { entries: [], remaining: [], rollouts: [], obstacles: [], warnings: [], ...JSON.parse(text) };
   const exact = parseJson(text);
   const withValues = (items, exactItems, fields) => items.map((item, index) => ({

@@ -76,7 +76,7 @@ export function textView({ place, actions, prefix, signal, published }) {
       }
       const overwritten = changes.filter(({ path, before }) => !sameJson(before, entries.get(path))).map(({ path }) => path);
       if (overwritten.length) warnings.unshift(`Somebody changed ${pathsText(overwritten)} while you were editing. “Before” shows their version.`);
-      if (!(await confirmChange({ title: `Publish ${prefix}`, intent: editing(changes), prefixes: [prefix], revision: now.revision, warnings }))) return;
+      if (!(await confirmChange({ title: `Publish ${prefix}`, intent: editing(changes), isFile: true, prefixes: [prefix], revision: now.revision, warnings }))) return;
       discard();
       published();
     }

@@ -207,6 +207,11 @@ public final class MergedConfig {
         return shape().treeWithBothShapes(byName.values());
     }
 
+    /** The names that the {@link #tree} lacks because a stronger layer gives their keys another shape. */
+    public List<String> displacedNames() {
+        return shape().displacedNames();
+    }
+
     TreeShape shape() {
         return new TreeShape(definitions, byName.values(), property -> firstSpellings
                 .getOrDefault(property.name(), property.source())

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Something that the author of a change should know, although the change is valid.
@@ -15,6 +16,9 @@ public record PlanWarning(Type type, String message) {
     private static final int NAMES_SHOWN_MAX = 10;
 
     public enum Type {
+        DROPS_VALUES,
+        CHANGES_TYPE,
+        MISSES_SERVICE,
         EMPTIES_LAYER,
         DELETES_SECRET,
         LOSES_ACCESS,
@@ -29,6 +33,12 @@ public record PlanWarning(Type type, String message) {
         PARTLY_RESTORED,
         LEFT_BEHIND,
         PARTLY_READABLE;
+
+        /** Whether a warning of this type says that a change may not do what its author meant. The other types are notices. */
+        public static boolean isDoubt(String type) {
+            return Stream.of(DROPS_VALUES, CHANGES_TYPE, MISSES_SERVICE, UNKNOWN_PROFILE, UNKNOWN_PATH)
+                    .anyMatch(doubt -> doubt.text().equals(type));
+        }
 
         public String text() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');

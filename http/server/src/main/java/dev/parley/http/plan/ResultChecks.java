@@ -27,7 +27,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The warnings that follow from the result of a change alone, and that every kind of change therefore gets. */
+/** The part of the {@link EffectCheck} that needs only the changed layers: their losses and spellings. */
 public final class ResultChecks {
     private final List<String> emptiedLayers = new ArrayList<>();
     private final List<String> deletedSecrets = new ArrayList<>();
@@ -39,7 +39,7 @@ public final class ResultChecks {
     private final Map<String, Bytes> arrivals = new HashMap<>();
 
     /** @param changes of all layers */
-    public ResultChecks(List<ConfigChange> changes) {
+    ResultChecks(List<ConfigChange> changes) {
         changes.forEach(change -> change.json().ifPresent(json -> arrivals.put(withoutApplication(change), json)));
     }
 
@@ -68,8 +68,11 @@ public final class ResultChecks {
         return byLayer;
     }
 
-    /** @param before the layer without the changes */
-    public void checkLosses(ConfigLayer before, List<ConfigChange> changes) {
+    /**
+     * @param before the layer without the changes, of which only the changed entries are needed
+     * @param size the number of all entries of that layer
+     */
+    void checkLosses(ConfigLayer before, int size, List<ConfigChange> changes) {
         if (changes.stream().allMatch(change -> isMoved(before, change))) {
             return;
         }
@@ -83,7 +86,7 @@ public final class ResultChecks {
                 leaves(entry, json).forEach(leaf -> writtenNames.add(leaf.name()));
             });
         }
-        if (after.isEmpty() && !before.entries().isEmpty()) {
+        if (after.isEmpty() && size > 0 && size == before.entries().size()) {
             emptiedLayers.add(before.prefix());
         }
         for (ConfigChange change : changes) {
@@ -99,7 +102,7 @@ public final class ResultChecks {
     }
 
     /** @param layer with or without the changes */
-    public void checkSpellings(ConfigLayer layer, List<ConfigChange> changes) {
+    void checkSpellings(ConfigLayer layer, List<ConfigChange> changes) {
         Set<String> changed =
                 changes.stream().map(change -> layer.entryOf(change.path())).collect(Collectors.toSet());
         ConfigLayer others = layer.only(entry -> !changed.contains(entry)).relatedTo(changed);
@@ -148,7 +151,7 @@ public final class ResultChecks {
         return EntryLeaf.of(entry, JsonReader.stored(json));
     }
 
-    public List<PlanWarning> warnings() {
+    List<PlanWarning> warnings() {
         return Stream.of(
                         PlanWarning.about(
                                 PlanWarning.Type.EMPTIES_LAYER,

@@ -22,7 +22,8 @@ final class Cors {
     private static final String EXPOSED =
             "ETag, Location, Age, Allow, Retry-After, Preference-Applied, Idempotent-Replay,"
                     + " Parley-Revision, Parley-Node, Parley-Request-Id, Parley-Create-Revision, Parley-Version, Parley-Lease,"
-                    + " Parley-Consistency, Parley-Deleted, Parley-Stable, Parley-Missing, Parley-Log, traceparent";
+                    + " Parley-Consistency, Parley-Deleted, Parley-Stable, Parley-Missing, Parley-Log, Parley-Warnings,"
+                    + " traceparent";
 
     private final List<String> origins;
     private final HostNames hosts;

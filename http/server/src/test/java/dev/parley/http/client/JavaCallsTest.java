@@ -96,6 +96,15 @@ class JavaCallsTest extends ClientCallsContract {
     }
 
     @Test
+    void aDeletionSaysThatAnotherEntryKeepsTheValue() {
+        var config = client().config();
+        config.setClusterWide("billing/prod/db/pool", 5);
+
+        assertTrue(config.delete("billing/prod/db.pool").warnings().getFirst().contains("billing/prod/db/pool"));
+        assertEquals(List.of(), config.delete("billing/prod/db/pool").warnings());
+    }
+
+    @Test
     void aRefusalNamesEveryValueThatBreaksTheSchema() {
         server.put("/v1/config-schemas/limits/", "{\"type\":\"integer\"}");
 

@@ -54,13 +54,13 @@ public final class ConfigReleaseResource implements Resource {
         if (ConfigChanges.isDryRun(params)) {
             request.trail().describe("preview a change of " + ConfigPhrases.valuesOf(release.changes()));
             return new DryRun(agreements, request)
-                    .answer(release.proposal(request, params, Optional.empty()), List.of());
+                    .answer(release.proposal(request, params, Optional.empty()), List.of(), release.warnings(request));
         }
         request.trail().describe(ConfigPhrases.release(release.changes()));
         Agreed agreed =
                 agreements.agree(request, companions, content, release.proposal(request, params, Optional.empty()));
-        return answer(
-                agreed, release.changes(), json -> ResultWarnings.writeAfterCommit(json, request, release.changes()));
+        return answer(agreed, release.changes(), json -> release.warnings(request)
+                .writeAfterCommit(json, agreed.committed().revision()));
     }
 
     /**

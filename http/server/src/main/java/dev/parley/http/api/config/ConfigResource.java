@@ -28,6 +28,7 @@ import dev.parley.http.message.Percent;
 import dev.parley.http.message.Preferences;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
+import dev.parley.http.plan.ChangeSource;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.ConfigCommand.Propose.Quorum;
@@ -134,7 +135,8 @@ public final class ConfigResource implements Resource {
         JsonWriter body = new JsonWriter(json.size() + 256);
         body.object().name("path").utf8(path.bytes().unsafeArray());
         body.name("value").json(json.unsafeArray());
-        ResultWarnings.writeAfterCommit(body, request, change.changes());
+        new ResultWarnings(request, change.changes(), ChangeSource.ENTRIES)
+                .writeAfterCommit(body, agreed.committed().revision());
         describe(body, agreed);
         int status = agreed.committed().pending().isEmpty() ? isNew(request.replica(), path, agreed) ? 201 : 200 : 202;
         Answer answer = answer(status, body, agreed).etag(agreed.committed().revision());
@@ -154,13 +156,15 @@ public final class ConfigResource implements Resource {
         ConfigProposer.Request change =
                 change(params, List.of(new ConfigChange(path, Optional.empty())), conditions, comment(params));
         Agreed agreed = changes.agree(request, companions, Bytes.EMPTY, change);
+        var warnings = new ResultWarnings(request, change.changes(), ChangeSource.ENTRIES);
+        long revision = agreed.committed().revision();
         if (!agreed.committed().pending().isEmpty()) {
             JsonWriter body = new JsonWriter(256);
             body.object().name("path").utf8(path.bytes().unsafeArray());
             describe(body, agreed);
-            return answer(202, body, agreed);
+            return warnings.addHeader(answer(202, body, agreed), revision);
         }
-        Answer answer = Answer.of(204).revision(agreed.committed().revision());
+        Answer answer = warnings.addHeader(Answer.of(204).revision(revision), revision);
         mark(answer, agreed);
         return answer.header(
                 "Parley-Deleted", changed(request.replica(), path, agreed).isPresent() ? 1 : 0);

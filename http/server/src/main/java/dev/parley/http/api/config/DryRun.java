@@ -11,6 +11,7 @@ import dev.parley.http.api.secret.UnsealGuard;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Params;
+import dev.parley.http.plan.EffectCheck.Occasion;
 import dev.parley.store.access.Verb;
 import dev.parley.store.canary.TargetMarks;
 import dev.parley.store.canary.TargetRules;
@@ -38,12 +39,13 @@ public record DryRun(ConfigChanges changes, ApiRequest request) {
     }
 
     /** @param untried the names of the targets that the caller would accept without a canary */
-    public Answer answer(ConfigProposer.Request change, List<String> untried) {
+    public Answer answer(ConfigProposer.Request change, List<String> untried, ResultWarnings warnings) {
         requireAllowed(change);
         try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), change.timeout()).open(request.replica())) {
             JsonWriter json = new JsonWriter(512).object();
             ConfigChanges.paths(json, change.changes());
             describe(json, read, change, untried, requestedDetail(), Set.of());
+            ResultWarnings.write(json, warnings.preview(json, read, Occasion.DRY_RUN));
             return Answer.json(200, json.end()).revision(read.revision());
         }
     }

@@ -1,6 +1,7 @@
 package dev.parley.http.api.config;
 
 import dev.parley.coordination.config.ConfigProposer;
+import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.message.Conditions;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.Numbers;
@@ -9,6 +10,7 @@ import dev.parley.http.message.PathKeys;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.Request;
+import dev.parley.http.plan.ChangeSource;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.UnchangedSince;
 import dev.parley.store.data.BinaryWriter;
@@ -25,23 +27,24 @@ import java.util.OptionalLong;
  * The fields that the bodies of releases and roll-outs share.
  *
  * @param restores the revision whose values the changes claim to restore, see {@link RollbackClaim}
+ * @param source decides the warnings
  */
 public record ReleaseBody(
-        List<ConfigChange> changes, String comment, Optional<UnchangedSince> unchanged, OptionalLong restores) {
+        List<ConfigChange> changes,
+        String comment,
+        Optional<UnchangedSince> unchanged,
+        OptionalLong restores,
+        ChangeSource source) {
     /** The comment and the stages are stored with every path. This bounds their sum for proposals of more than 1,000 changes. */
     private static final int REPEATED_BYTES_MAX = 16 << 20;
 
-    public ReleaseBody(List<ConfigChange> changes, String comment, Optional<UnchangedSince> unchanged) {
-        this(changes, comment, unchanged, OptionalLong.empty());
-    }
-
     public ReleaseBody onlyIf(UnchangedSince condition) {
-        return new ReleaseBody(changes, comment, Optional.of(condition), restores);
+        return new ReleaseBody(changes, comment, Optional.of(condition), restores, source);
     }
 
     /** A copy with the claim that every change gives its path the value that it had at the revision. */
     public ReleaseBody restoring(long revision) {
-        return new ReleaseBody(changes, comment, unchanged, OptionalLong.of(revision));
+        return new ReleaseBody(changes, comment, unchanged, OptionalLong.of(revision), source);
     }
 
     /** A copy with the claim in the field {@code restores}, if there is one. Roll-outs and reviews ignore that field. */
@@ -62,13 +65,25 @@ public record ReleaseBody(
         check(request, changes);
         Optional<UnchangedSince> unchanged =
                 body.has("unchanged") ? Optional.of(unchanged(body.object("unchanged"))) : Optional.empty();
-        return new ReleaseBody(changes, comment(body), unchanged);
+        return new ReleaseBody(changes, comment(body), unchanged, OptionalLong.empty(), sourceOf(request, body));
     }
 
     /** A release that the server has worked out, such as a rollback. */
     public static ReleaseBody of(Request request, List<ConfigChange> changes, String comment) {
         check(request, changes);
-        return new ReleaseBody(changes, comment, Optional.empty());
+        return new ReleaseBody(changes, comment, Optional.empty(), OptionalLong.empty(), ChangeSource.STORED);
+    }
+
+    /** The source that a request declares for its changes. It uses a header, because older nodes refuse unknown fields. */
+    public static ChangeSource sourceOf(Request request, JsonObject body) {
+        if (body.has("restores") || body.has("rollback")) {
+            return ChangeSource.STORED;
+        }
+        return request.headerLines("Parley-Source").contains("files") ? ChangeSource.FILES : ChangeSource.ENTRIES;
+    }
+
+    public ResultWarnings warnings(ApiRequest request) {
+        return new ResultWarnings(request, changes, source);
     }
 
     private static ConfigChange change(JsonObject object) {

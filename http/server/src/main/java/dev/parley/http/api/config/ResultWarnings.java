@@ -1,107 +1,132 @@
 package dev.parley.http.api.config;
 
+import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.appconfig.ConfigLayer;
-import dev.parley.http.appconfig.StoredLayers;
-import dev.parley.http.appconfig.UnrepresentableConfig;
+import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
-import dev.parley.http.message.Problem;
+import dev.parley.http.plan.ChangeSource;
+import dev.parley.http.plan.EffectCheck;
+import dev.parley.http.plan.EffectCheck.Occasion;
 import dev.parley.http.plan.PlanWarning;
-import dev.parley.http.plan.ResultChecks;
-import dev.parley.http.plan.SimilarNames;
+import dev.parley.http.plan.ReadableLayers;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
-import dev.parley.store.data.Bytes;
-import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.Texts;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
 
-/** Runs the {@link ResultChecks} and {@link SimilarNames} on the layers that the caller may read. */
-public final class ResultWarnings {
-    private ResultWarnings() {}
+/** Runs the {@link EffectCheck} for a request, and puts its warnings into the response. */
+public record ResultWarnings(ApiRequest request, List<ConfigChange> changes, ChangeSource source) {
+    private static final String WARNINGS_HEADER = "Parley-Warnings";
 
-    /** @param isPlanned false if the layers already have the changes */
-    public static List<PlanWarning> of(
-            ApiRequest request, OpenRead read, List<ConfigChange> changes, boolean isPlanned) {
-        var layers = new ProposedLayers(read, request, List.of(), () -> false);
-        var checks = new ResultChecks(changes);
-        List<String> created = new ArrayList<>();
-        Set<String> vacated = new HashSet<>();
-        ResultChecks.byLayer(changes).forEach((prefix, ofLayer) -> {
-            if (mayRead(request, prefix)) {
-                try {
-                    ConfigLayer layer = layers.stored(prefix);
-                    long heap = ProposedLayers.heapToMerge(List.of(layer));
-                    request.heap().require(heap);
-                    checks.checkSpellings(layer, ofLayer);
-                    if (isPlanned) {
-                        checks.checkLosses(layer, ofLayer);
-                        boolean writes = ofLayer.stream()
-                                .anyMatch(change -> change.json().isPresent());
-                        if (writes && layer.entries().isEmpty()) {
-                            created.add(prefix);
-                        } else if (!writes && ofLayer.size() >= layer.entries().size()) {
-                            vacated.add(prefix);
-                        }
-                    }
-                    request.heap().release(heap);
-                } catch (UnrepresentableConfig tooLarge) {
-                    // No application can read such a layer, and a warning must not make a valid change fail.
-                }
-            }
-        });
-        List<PlanWarning> warnings = new ArrayList<>(checks.warnings());
-        if (!created.isEmpty()) {
-            warnings.addAll(SimilarNames.warnings(created, readableLayers(request, read), vacated));
-        }
+    /** Proxies refuse responses with more than a few kilobytes of headers. */
+    private static final int HEADER_CHARS_MAX = 2_500;
+
+    private static final int MESSAGE_CHARS_IN_HEADER_MAX = 300;
+
+    /** @param read the configuration without the changes */
+    public List<PlanWarning> ofPlan(OpenRead read) {
+        return check(readable(read), Occasion.PLAN);
+    }
+
+    /** Writes the member {@code checked} of a plan or a dry run, and returns the warnings. */
+    public List<PlanWarning> preview(JsonWriter json, OpenRead read, Occasion occasion) {
+        ReadableLayers layers = readable(read);
+        List<PlanWarning> warnings = check(layers, occasion);
+        List<String> prefixes = layers.consulted();
+        writeChecked(json, prefixes, layers.gap());
         return warnings;
     }
 
-    /** Empty if there are too many layers to list. */
-    private static List<String> readableLayers(ApiRequest request, OpenRead read) {
-        return StoredLayers.list(KeyRange.ALL, (part, visitor) -> read.scan(Keyspace.CONFIG, part, false, visitor))
-                .orElse(List.of())
-                .stream()
-                .filter(prefix -> mayRead(request, prefix))
-                .toList();
+    /** As {@link #preview}, for a caller who may not read the changed entries. Such a caller learns what the write would tell it. */
+    public List<PlanWarning> previewBlindly(JsonWriter json, OpenRead read) {
+        writeChecked(json, List.of(), Optional.of(ReadableLayers.Gap.PERMISSION));
+        return check(readable(read), Occasion.WRITE);
     }
 
-    private static boolean mayRead(ApiRequest request, String prefix) {
-        return request.caller().may(Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(prefix))));
+    private static void writeChecked(JsonWriter json, List<String> prefixes, Optional<ReadableLayers.Gap> gap) {
+        json.name("checked").object().name("complete").bool(gap.isEmpty());
+        gap.ifPresent(why -> json.name("reason").text(why.text()));
+        ConfigJson.texts(json, "prefixes", prefixes);
+        json.end();
     }
 
-    /** Writes the member {@code warnings} of the response to a committed change, if there is anything to warn of. */
-    public static void writeAfterCommit(JsonWriter json, ApiRequest request, List<ConfigChange> changes) {
-        if (ResultChecks.byLayer(changes).isEmpty()) {
-            return;
-        }
-        List<PlanWarning> warnings;
-        try (OpenRead read = new ReadLevel(true, 0, Optional.empty(), Duration.ZERO).open(request.replica())) {
-            warnings = of(request, read, changes, false);
-        } catch (Problem unreadable) {
+    /** The warnings of a write that has been committed at a revision. A repeated request gets the same ones until a compaction. */
+    private List<PlanWarning> ofWrite(long revision) {
+        try (OpenRead before =
+                new ReadLevel(true, 0, Optional.of(revision - 1), Duration.ZERO).open(request.replica())) {
+            return check(readable(before), Occasion.WRITE);
+        } catch (RuntimeException unreadable) {
             // The change is in force, so its response must not become a refusal.
-            return;
+            return List.of();
         }
+    }
+
+    /** Writes the member {@code warnings} of the response to a write, if there is anything to warn of. */
+    public void writeAfterCommit(JsonWriter json, long revision) {
+        List<PlanWarning> warnings = ofWrite(revision);
         if (!warnings.isEmpty()) {
             write(json, warnings);
         }
     }
 
+    /** For a response without a body. The header has the JSON of the member {@code warnings}, in ASCII. */
+    Answer addHeader(Answer answer, long revision) {
+        StringJoiner items = new StringJoiner(",", "[", "]").setEmptyValue("");
+        for (PlanWarning warning : ofWrite(revision)) {
+            var json = new JsonWriter(256);
+            write(
+                    json,
+                    new PlanWarning(warning.type(), Texts.shortened(warning.message(), MESSAGE_CHARS_IN_HEADER_MAX)));
+            String item = new String(json.toBytes(), StandardCharsets.UTF_8)
+                    .chars()
+                    .mapToObj(unit -> unit > '~' ? "\\u%04x".formatted(unit) : Character.toString(unit))
+                    .collect(Collectors.joining());
+            if (items.length() + item.length() <= HEADER_CHARS_MAX) {
+                items.add(item);
+            }
+        }
+        return items.length() == 0 ? answer : answer.header(WARNINGS_HEADER, items.toString());
+    }
+
+    private List<PlanWarning> check(ReadableLayers layers, Occasion occasion) {
+        return new EffectCheck(layers, changes, source, occasion, this::withHeap).warnings();
+    }
+
+    private ReadableLayers readable(OpenRead read) {
+        return new ReadableLayers(
+                (range, visitor) -> read.scan(Keyspace.CONFIG, range, false, visitor),
+                range -> request.caller().may(Need.of(Verb.READ, AccessKind.CONFIG, range)));
+    }
+
+    private void withHeap(List<ConfigLayer> layers, Runnable merge) {
+        long heap = ProposedLayers.heapToMerge(layers);
+        request.heap().require(heap);
+        try {
+            merge.run();
+        } finally {
+            request.heap().release(heap);
+        }
+    }
+
     public static void write(JsonWriter json, List<PlanWarning> warnings) {
         json.name("warnings").array();
-        for (PlanWarning warning : warnings) {
-            json.object().name("type").text(warning.type().text());
-            json.name("message").text(warning.message()).end();
-        }
+        warnings.forEach(warning -> write(json, warning));
         json.endArray();
+    }
+
+    private static void write(JsonWriter json, PlanWarning warning) {
+        json.object().name("type").text(warning.type().text());
+        json.name("message").text(warning.message()).end();
     }
 }

@@ -12,6 +12,9 @@
  * <p><b>Every change</b> is a {@code ChangeComputation}, which {@code ChangeAttempts} runs in its turn, and runs again if
  * {@code CommitGuard} finds that another change came first.
  *
+ * <p><b>The warnings of a change</b> come from {@code EffectCheck}, whichever request makes or previews the change.
+ * {@code ResultWarnings} runs that check on the state before the change, as far as the caller may read it.
+ *
  * <p><b>The schema of a whole service</b> is checked by {@code ApplicationCheck} on the node that proposes a change.
  * {@code ApplicationSchemas} makes every node refuse the proposal if a checked layer changes before the commit.
  *

@@ -24,6 +24,8 @@ import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
+import dev.parley.http.plan.ChangeSource;
+import dev.parley.http.plan.EffectCheck.Occasion;
 import dev.parley.http.plan.PlanRefusal;
 import dev.parley.http.plan.PlanWarning;
 import dev.parley.http.plan.Promotion;
@@ -148,9 +150,12 @@ public final class ConfigPlanResource implements Resource {
         boolean isBlind = isBlind(planning, body, draft);
         if (!draft.changes().isEmpty()) {
             ReleaseBody release = releaseOf(planning, body, draft);
-            if (!isBlind) {
+            var effect = new ResultWarnings(planning.request(), draft.changes(), sourceOf(planning, body));
+            if (isBlind) {
+                warnings.addAll(effect.previewBlindly(json, planning.read()));
+            } else {
                 check(json, planning, params, body, release, rollouts.abortedIds());
-                warnings.addAll(ResultWarnings.of(planning.request(), planning.read(), draft.changes(), true));
+                warnings.addAll(effect.preview(json, planning.read(), Occasion.PLAN));
             }
             lists.writeRelease(release, restores(body, draft));
         }
@@ -164,6 +169,14 @@ public final class ConfigPlanResource implements Resource {
         }
         rollouts.write(json, planning.caller());
         ResultWarnings.write(json, warnings);
+    }
+
+    private static ChangeSource sourceOf(Planning planning, JsonObject body) {
+        return switch (kindOf(body)) {
+            case "apply", "promote" -> ChangeSource.FILES;
+            case "undo", "rollback", "rename", "remove" -> ChangeSource.STORED;
+            default -> ReleaseBody.sourceOf(planning.request(), body);
+        };
     }
 
     /** A script that may only write can plan its entries without being refused, and learns nothing from that plan. */

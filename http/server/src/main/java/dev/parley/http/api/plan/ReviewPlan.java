@@ -12,6 +12,8 @@ import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
+import dev.parley.http.plan.ChangeSource;
+import dev.parley.http.plan.EffectCheck.Occasion;
 import dev.parley.http.plan.PlanWarning;
 import dev.parley.store.access.Verb;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
@@ -66,7 +68,9 @@ record ReviewPlan(Planning planning, FleetDirectory directory, LongSupplier nano
         new PlanJson(planning, json).writeEntries(changes);
         RolloutList.of(planning, check.paths().stream().map(Key::toString).toList(), Optional.empty())
                 .write(json, planning.caller());
-        List<PlanWarning> warnings = new ArrayList<>(ResultWarnings.of(planning.request(), read, changes, true));
+        List<PlanWarning> warnings =
+                new ArrayList<>(new ResultWarnings(planning.request(), changes, ChangeSource.ENTRIES)
+                        .preview(json, read, Occasion.PLAN));
         LostAccess.warning(planning, changes).ifPresent(warnings::add);
         ResultWarnings.write(json, warnings);
     }

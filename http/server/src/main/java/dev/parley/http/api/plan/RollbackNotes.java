@@ -5,6 +5,7 @@ import dev.parley.http.api.config.ResultWarnings;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.message.JsonWriter;
+import dev.parley.http.plan.ChangeSource;
 import dev.parley.http.plan.PlanWarning;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.Bytes;
@@ -32,7 +33,7 @@ final class RollbackNotes {
         if (!changes.isEmpty() || aborts.done().isEmpty()) {
             warnings.addAll(rollback.warnings(planning, changes));
         }
-        warnings.addAll(ResultWarnings.of(request, read, changes, true));
+        warnings.addAll(new ResultWarnings(request, changes, ChangeSource.STORED).ofPlan(read));
         rollouts = new RolloutList(aborts.done(), rollback.rollouts(planning).all());
     }
 

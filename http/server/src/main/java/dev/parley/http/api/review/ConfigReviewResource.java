@@ -8,6 +8,7 @@ import dev.parley.http.api.config.ChangeObstacles;
 import dev.parley.http.api.config.ConfigChanges;
 import dev.parley.http.api.config.ConfigPhrases;
 import dev.parley.http.api.config.ConfigResource;
+import dev.parley.http.api.config.ResultWarnings;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;
@@ -42,6 +43,7 @@ import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** {@code /v1/config-reviews}: releases and roll-outs that wait for the approval of other users. */
@@ -98,7 +100,15 @@ public final class ConfigReviewResource implements Resource {
                         ProtectionCheck.ofPaths(read.view(), read.revision(), paths));
             }
         }
-        return answer(request, 201, result, asked, params.timeout());
+        if (Outcomes.first(result) instanceof Result.Decided(Outcome.ReviewStored(long id), long revision)) {
+            var warnings = new ResultWarnings(
+                    request, body.entries().map(ConfigProposer.Request::changes).orElse(List.of()), body.source());
+            return show(request, id, revision, Outcomes.isReplay(result), params.timeout(), json -> {
+                warnings.writeAfterCommit(json, revision);
+                return Answer.json(201, json.end()).header("Location", "/v1/config-reviews/" + id);
+            });
+        }
+        return Outcomes.answer(result, ConfigChanges.asked(request.caller(), asked));
     }
 
     /** What a review changes, for the audit log. */
@@ -134,7 +144,7 @@ public final class ConfigReviewResource implements Resource {
                 .orElseGet(() -> new ReviewCommand.ApproveReview(id, 0, timeout.toMillis()));
         ConfigProposer.Proposed proposed = submissions.approve(id, reviewed);
         if (proposed.agreement() instanceof ConfigProposer.Agreement.NotProposed(Result result)) {
-            return answer(request, 200, result, asked, timeout);
+            return answer(request, result, asked, timeout);
         }
         ConfigChanges.Agreed agreed = ConfigChanges.requireCommitted(request, asked, proposed);
         ConfigProposal proposal = agreed.committed().proposal();
@@ -143,7 +153,7 @@ public final class ConfigReviewResource implements Resource {
                         + (proposal.plan().isPresent()
                                 ? ", starting roll-out " + proposal.id()
                                 : ", publishing the change"));
-        return show(request, 200, id, agreed.committed().revision(), agreed.replayed(), timeout);
+        return show(request, id, agreed.committed().revision(), agreed.replayed(), timeout, ConfigReviewResource::ok);
     }
 
     private Answer reject(Context ctx) {
@@ -157,22 +167,29 @@ public final class ConfigReviewResource implements Resource {
             ReviewCheck check = ReviewJson.find(request.caller(), read, reject.review());
             request.trail().describe(phrase("reject", reject.review(), check.change()));
         }
-        return answer(request, 200, request.replica().submit(submission, params.timeout()), reject, params.timeout());
+        return answer(request, request.replica().submit(submission, params.timeout()), reject, params.timeout());
     }
 
-    private Answer answer(ApiRequest request, int status, Result result, Command command, Duration timeout) {
+    private Answer answer(ApiRequest request, Result result, Command command, Duration timeout) {
         return Outcomes.first(result) instanceof Result.Decided(Outcome.ReviewStored(long id), long revision)
-                ? show(request, status, id, revision, Outcomes.isReplay(result), timeout)
+                ? show(request, id, revision, Outcomes.isReplay(result), timeout, ConfigReviewResource::ok)
                 : Outcomes.answer(result, ConfigChanges.asked(request.caller(), command));
     }
 
-    private Answer show(ApiRequest request, int status, long id, long revisionMin, boolean replayed, Duration timeout) {
+    private static Answer ok(JsonWriter details) {
+        return Answer.json(200, details.end());
+    }
+
+    private Answer show(
+            ApiRequest request,
+            long id,
+            long revisionMin,
+            boolean replayed,
+            Duration timeout,
+            Function<JsonWriter, Answer> respond) {
         request.trail().completed();
         try (OpenRead read = new ReadLevel(true, revisionMin, Optional.empty(), timeout).open(request.replica())) {
-            Answer answer = Answer.json(status, details(request, read, id)).revision(read.revision());
-            if (status == 201) {
-                answer.header("Location", "/v1/config-reviews/" + id);
-            }
+            Answer answer = respond.apply(details(request, read, id)).revision(read.revision());
             return replayed ? answer.header(Outcomes.REPLAY, "true") : answer;
         } catch (Problem unreadable) {
             // The problem of the read would claim that the write was not applied.
@@ -183,7 +200,7 @@ public final class ConfigReviewResource implements Resource {
     private Answer get(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
         try (OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(request.replica())) {
-            return read.mark(Answer.json(200, details(request, read, idOf(ctx))));
+            return read.mark(ok(details(request, read, idOf(ctx))));
         }
     }
 

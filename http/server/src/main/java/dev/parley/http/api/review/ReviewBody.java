@@ -10,6 +10,7 @@ import dev.parley.http.message.Params;
 import dev.parley.http.message.PathKeys;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
+import dev.parley.http.plan.ChangeSource;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.ReviewedChange;
 import dev.parley.store.command.SchemaEdit;
@@ -25,7 +26,8 @@ import java.util.Optional;
  *
  * @param entries empty if the review changes only schemas
  */
-record ReviewBody(Optional<ConfigProposer.Request> entries, List<SchemaEdit> schemas, String comment) {
+record ReviewBody(
+        Optional<ConfigProposer.Request> entries, List<SchemaEdit> schemas, String comment, ChangeSource source) {
 
     static ReviewBody read(ApiRequest request, Params params, JsonObject body) {
         body.only(List.of(
@@ -46,10 +48,10 @@ record ReviewBody(Optional<ConfigProposer.Request> entries, List<SchemaEdit> sch
                     throw Problem.field(body.pointer(field), field + " requires changes or rollback.");
                 }
             }
-            return new ReviewBody(Optional.empty(), schemas, ReleaseBody.comment(body));
+            return new ReviewBody(Optional.empty(), schemas, ReleaseBody.comment(body), ChangeSource.ENTRIES);
         }
         ConfigProposer.Request entries = readEntries(request, params, body);
-        return new ReviewBody(Optional.of(entries), schemas, entries.comment());
+        return new ReviewBody(Optional.of(entries), schemas, entries.comment(), ReleaseBody.sourceOf(request, body));
     }
 
     private static List<SchemaEdit> readSchemas(JsonObject body) {

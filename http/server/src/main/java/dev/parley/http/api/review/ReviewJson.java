@@ -101,6 +101,7 @@ public final class ReviewJson {
         json.end();
     }
 
+    /** The caller ends the object. */
     JsonWriter details() {
         JsonWriter json = new JsonWriter(1 << 10).object();
         writeFields(json, check.paths().size());
@@ -113,7 +114,7 @@ public final class ReviewJson {
                 .filter(census -> check.change().plan().isPresent())
                 .map(census -> new TargetRules(read.view(), read.revision(), check.paths(), census, List.of()))
                 .ifPresent(rules -> TargetJson.write(json, caller, rules, TargetMarks.NONE));
-        return json.end();
+        return json;
     }
 
     private void writeFields(JsonWriter json, int pathsMax) {

@@ -15,7 +15,6 @@ import dev.parley.http.api.config.ConfigResource;
 import dev.parley.http.api.config.DryRun;
 import dev.parley.http.api.config.EmergencyParameter;
 import dev.parley.http.api.config.ReleaseBody;
-import dev.parley.http.api.config.ResultWarnings;
 import dev.parley.http.api.instance.TargetJson;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
@@ -132,14 +131,17 @@ public final class ConfigRolloutResource implements Resource {
                 .healthQuery()
                 .ifPresent(query -> requirePassing(healthQueries, request, companions, change, query));
         if (ConfigChanges.isDryRun(params)) {
-            return new DryRun(agreements, request).answer(change, begin.untried());
+            return new DryRun(agreements, request)
+                    .answer(change, begin.untried(), begin.release().warnings(request));
         }
         Agreed agreed = agreements.agree(request, companions, content, change, begin.untried());
         String id = ConfigJson.id(agreed.committed().proposal());
         request.trail().describe("start roll-out " + id + " of " + values);
         try (OpenRead read = newest(request, agreed.committed().revision(), params)) {
             JsonWriter json = changed(request.caller(), read, id, params);
-            ResultWarnings.writeAfterCommit(json, request, change.changes());
+            begin.release()
+                    .warnings(request)
+                    .writeAfterCommit(json, agreed.committed().revision());
             Answer answer = Answer.json(201, json.end())
                     .revision(read.revision())
                     .header("Location", "/v1/config-rollouts/" + id);

@@ -93,7 +93,8 @@ class ConfigReleaseResourceTest {
             HttpReply good = post(target, body("dry/port", "80", rest + unchanged("dry/", revision)));
             assertEquals(200, good.status(), good::toString);
             assertEquals("[\"dry/port\"]", good.json().get("paths").toString());
-            assertEquals(target.startsWith(ROLLOUTS) ? 2 : 1, good.json().size());
+            assertEquals("[]", good.json().get("warnings").toString());
+            assertEquals(target.startsWith(ROLLOUTS) ? 4 : 3, good.json().size());
 
             HttpReply invalid = post(target, body("dry/port", "'http'", rest));
             assertEquals(422, invalid.status());
