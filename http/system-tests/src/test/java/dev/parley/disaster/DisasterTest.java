@@ -15,6 +15,7 @@ import dev.parley.http.cli.shared.client.SharedJson;
 import dev.parley.http.cli.shared.terminal.StandardOutput;
 import dev.parley.http.cli.shared.terminal.StreamKind;
 import dev.parley.http.cli.shared.terminal.Terminal;
+import dev.parley.http.node.config.Ports;
 import dev.parley.http.node.runtime.RestartRequired;
 import dev.parley.http.node.runtime.StartFailure;
 import java.io.ByteArrayOutputStream;
@@ -262,6 +263,93 @@ final class DisasterTest {
         awaitThreeVoters(2);
         assertEquals(clusterId, status(2).path("cluster").asText());
         assertNothingLost(2);
+    }
+
+    @Test
+    void aPromotedNodeReplacesAFounderAfterARestoreAndAfterARecovery() throws IOException {
+        backUpOneNode();
+        Files.move(cluster.data(4), directory.resolve("original"));
+        cluster.set("cluster.id", restore(1));
+        replaceThirdFounder(1, 2);
+        stopEachVoterInTurn();
+
+        cluster.stopAll();
+        Files.move(cluster.data(1), directory.resolve("lost-founder"));
+        Files.move(cluster.data(4), directory.resolve("lost-replacement"));
+        recover(2);
+        replaceThirdFounder(2, 1);
+        stopEachVoterInTurn();
+    }
+
+    /** Starts two of the three founders, and promotes n4. */
+    private void replaceThirdFounder(int withData, int empty) throws IOException {
+        for (int founder : List.of(withData, empty)) {
+            cluster.start(founder, peers(founder));
+            cluster.awaitReady(founder);
+        }
+        ParleyProcess.await("two voters", () -> status(withData).at("/voters/live").asInt() == 2);
+        cluster.start(4, cluster.joining(4, withData));
+        cluster.awaitReady(4);
+        ParleyProcess.await(
+                "the promotion",
+                () -> client.send(cluster.port(4), "POST", "/v1/members/n4:promote", "").status() == 204);
+        awaitThreeVoters(withData);
+        assertEquals("server-id 4", Files.readAllLines(cluster.data(4).resolve("identity/ensemble")).getFirst());
+    }
+
+    private void stopEachVoterInTurn() {
+        Map<Integer, Map<String, String>> settings = Map.of(1, peers(1), 2, peers(2), 4, cluster.joining(4, 1));
+        // The second stop of n1 leaves only voters that have restarted.
+        for (int voter : List.of(1, 2, 4, 1)) {
+            cluster.stop(voter);
+            cluster.running().forEach(other -> awaitWrite(other, "without-n" + voter));
+            cluster.start(voter, settings.get(voter));
+            cluster.awaitReady(voter);
+        }
+        cluster.running().forEach(this::assertNothingLost);
+    }
+
+    @Test
+    void theFoundersOfARestoredClusterCanMove() throws IOException {
+        backUpOneNode();
+        cluster.set("cluster.id", restore(1));
+        cluster.start(1, peers(1));
+        cluster.awaitReady(1);
+        List.of(2, 3).forEach(node -> cluster.start(node, peers(node)));
+        List.of(1, 2, 3).forEach(this::awaitThreeVoters);
+        Path stored = cluster.data(1).resolve("identity/ensemble");
+        String agreed = Files.readAllLines(stored).getLast();
+
+        for (int node : List.of(1, 2, 3)) {
+            cluster.start(node, peersAfterMoveOf(node, List.of(3)));
+            cluster.awaitReady(node);
+        }
+        cluster.stop(2);
+        write(3);
+
+        cluster.stopAll();
+        List.of(1, 2, 3).forEach(node -> cluster.start(node, peersAfterMoveOf(node, List.of(1, 2))));
+        List.of(1, 2, 3).forEach(this::awaitThreeVoters);
+        write(1);
+
+        // Version 1.4 leaves the former addresses in the agreed voters. With newer data, n2 must be the next leader.
+        cluster.stop(1);
+        write(2);
+        cluster.stopAll();
+        Files.writeString(stored, Files.readString(stored).replaceAll("committed .*", agreed));
+        List.of(1, 2).forEach(node -> cluster.start(node, peersAfterMoveOf(node, List.of(1, 2))));
+        assertNothingLost(1);
+    }
+
+    /** The moved servers have swapped their ports for the quorum and for elections. */
+    private Map<String, String> peersAfterMoveOf(int node, List<Integer> moved) {
+        List<Ports> ports = Stream.of(1, 2, 3)
+                .map(founder -> {
+                    Ports usual = Ports.derivedFrom(cluster.port(founder));
+                    return moved.contains(founder) ? new Ports(usual.client(), usual.election(), usual.quorum()) : usual;
+                })
+                .toList();
+        return cluster.founding(node, ports);
     }
 
     @Test

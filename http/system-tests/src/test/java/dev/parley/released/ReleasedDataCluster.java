@@ -23,13 +23,14 @@ final class ReleasedDataCluster implements AutoCloseable {
     private final Path directory;
     private final ReleasedDataFixture release;
     private final Map<String, String> environment;
-    private final int port = TestPorts.free(NODES);
-    private final ReleasedDataNode[] running = new ReleasedDataNode[NODES + 1];
+    private final int port = TestPorts.free(NODES + 1);
+    private final ReleasedDataNode[] running = new ReleasedDataNode[NODES + 2];
     private final List<ReleasedDataClient> clients = IntStream.range(port, port + NODES)
             .mapToObj(ReleasedDataClient::new)
             .toList();
 
     private final List<String> said = new ArrayList<>();
+    private boolean lastNodeJoins;
 
     ReleasedDataCluster(Path directory, ReleasedDataFixture release) throws IOException {
         this(directory, release, Map.of());
@@ -72,14 +73,27 @@ final class ReleasedDataCluster implements AutoCloseable {
         return clients.get(node - 1);
     }
 
-    void start(int node, String classPath, String... settings) {
+    /** The last node joins from now on, and the list of peers names a lost founder at another address in its place. */
+    void loseLastFounder() {
+        lastNodeJoins = true;
+    }
+
+    private List<String> ensembleFlags(int node) {
+        if (lastNodeJoins && node == NODES) {
+            return List.of("--join=http://127.0.0.1:" + port);
+        }
         String peers = IntStream.rangeClosed(1, NODES)
                 .mapToObj(peer -> {
-                    int http = port + peer - 1;
+                    int http = port + (lastNodeJoins && peer == NODES ? NODES : peer - 1);
                     return peer + "=127.0.0.1:" + (http + 15_000) + ":" + (http + 20_000) + ":" + (http + 10_000) + "/"
                             + http;
                 })
                 .collect(Collectors.joining(","));
+        return List.of("--zookeeper.embedded.server-id=" + Math.min(node, NODES), "--zookeeper.embedded.peers=" + peers);
+    }
+
+    /** @param node 4 is the {@linkplain #loseLastFounder lost founder} */
+    void start(int node, String classPath, String... settings) {
         List<String> arguments = new ArrayList<>(List.of(
                 "node",
                 "--node.id=n" + node,
@@ -87,9 +101,8 @@ final class ReleasedDataCluster implements AutoCloseable {
                 "--cluster.secret-file=" + directory.resolve("secret"),
                 "--http.port=" + (port + node - 1),
                 "--data.directory=" + directory.resolve("n" + node),
-                "--logging.file=-",
-                "--zookeeper.embedded.server-id=" + node,
-                "--zookeeper.embedded.peers=" + peers));
+                "--logging.file=-"));
+        arguments.addAll(ensembleFlags(node));
         arguments.addAll(List.of(settings));
         running[node] = ReleasedDataNode.start(
                 classPath,

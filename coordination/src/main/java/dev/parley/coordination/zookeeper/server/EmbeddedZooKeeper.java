@@ -30,7 +30,6 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedZooKeeper.class);
 
     private static final long SPACE_CHECKED_EVERY_MILLIS = 200;
-    private static final long EPOCHS_SKIPPED = 1 << 16;
 
     private final EmbeddedConfig config;
     private final LocalDisk disk;
@@ -208,8 +207,8 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
                 directory.acceptedEpoch(),
                 former.map(voters -> voters.version() >>> 32).orElse(0L));
         setAsideData(dataDir);
-        directory.startAfterEpoch(known + EPOCHS_SKIPPED);
-        return Membership.ofOnly(self, known + EPOCHS_SKIPPED);
+        directory.startAfterEpoch(known + Membership.EPOCHS_SKIPPED);
+        return Membership.ofOnly(self, known + Membership.EPOCHS_SKIPPED);
     }
 
     private static boolean isStandalone(EmbeddedConfig config, MembershipStore memberships) {

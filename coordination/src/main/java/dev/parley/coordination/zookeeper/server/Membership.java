@@ -20,6 +20,9 @@ public record Membership(long version, List<Peer> voters) {
 
     public static final long FOUNDING = 0;
 
+    /** How far {@link EmbeddedZooKeeper#beginAlone} advances the epoch, which is the upper half of a version. */
+    static final long EPOCHS_SKIPPED = 1 << 16;
+
     private static final Pattern SERVER =
             Pattern.compile("server\\.(\\d{1,3})=(.+):(\\d{1,5}):(\\d{1,5}):participant(;.*)?");
     private static final Pattern VERSION = Pattern.compile("version=([0-9a-f]{1,15})");
@@ -35,6 +38,11 @@ public record Membership(long version, List<Peer> voters) {
     /** Whether the voters are no longer simply the list that founded the cluster. */
     public boolean hasChanged() {
         return version != FOUNDING;
+    }
+
+    /** Whether the ensemble began with one voter after a restore or a recovery, and not with all of its listed servers. */
+    public boolean beganAlone() {
+        return version >>> 32 >= EPOCHS_SKIPPED;
     }
 
     /**

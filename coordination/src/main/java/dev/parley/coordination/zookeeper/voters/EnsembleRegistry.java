@@ -6,10 +6,14 @@ import dev.parley.coordination.zookeeper.connection.EnsembleConnection;
 import dev.parley.coordination.zookeeper.server.EmbeddedConfig.Peer;
 import dev.parley.coordination.zookeeper.server.Membership;
 import dev.parley.coordination.zookeeper.server.ServingMember;
+import dev.parley.coordination.zookeeper.server.StoredTree;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -25,6 +29,8 @@ import org.slf4j.LoggerFactory;
 public final class EnsembleRegistry {
 
     private static final Logger LOG = LoggerFactory.getLogger(EnsembleRegistry.class);
+    private static final String ROOT = "/ensemble";
+    private static final String SERVERS = ROOT + "/servers";
     private static final int ANY_VERSION = -1;
     private static final long RECONFIGURE_TIMEOUT_SECONDS = 2;
 
@@ -38,9 +44,22 @@ public final class EnsembleRegistry {
     public EnsembleRegistry(EnsembleConnection connection, Runnable onChange) {
         this.connection = connection;
         this.watcher = event -> onChange.run();
-        this.root = connection.path("/ensemble");
-        this.servers = root + "/servers";
+        this.root = connection.path(ROOT);
+        this.servers = connection.path(SERVERS);
         this.change = root + "/change";
+    }
+
+    /**
+     * Reads the records in the directory of a stopped server.
+     *
+     * @throws IOException if the directory is damaged
+     */
+    public static List<ServerRecord> storedIn(Path dataDir, String namespace) throws IOException {
+        StoredTree tree = StoredTree.load(dataDir);
+        String servers = namespace + SERVERS;
+        return tree.children(servers).stream()
+                .flatMap(id -> tree.get(servers + "/" + id).flatMap(znode -> ServerRecord.decode(id, znode.data())).stream())
+                .toList();
     }
 
     /** Returns empty if no node has registered a server, which means that the ensemble is external. */
@@ -112,6 +131,22 @@ public final class EnsembleRegistry {
                 .join();
         if (result != Code.OK) {
             LOG.atInfo().addKeyValue("result", result).log("ZooKeeper has not confirmed the voter change");
+        }
+    }
+
+    /**
+     * Keeps the ids of the founders' list from being given to other nodes. After a restore or a recovery, only one of the listed servers
+     * votes, and the others may start much later or never.
+     */
+    public void reserve(List<Peer> listed) throws IOException {
+        String configuration = call(zooKeeper -> new String(zooKeeper.getData(ZooDefs.CONFIG_NODE, false, null), UTF_8));
+        Set<Integer> voting = Membership.parse(configuration).map(Membership::ids).orElse(Set.of());
+        // A promoted node takes the id above the highest one, so the first record already protects the whole list.
+        for (Peer server : listed.stream().sorted(Comparator.comparingInt(Peer::id).reversed()).toList()) {
+            // A voter without a record may run in an earlier release, and a placeholder would count it as down.
+            if (!voting.contains(server.id())) {
+                register(ServerRecord.placeholder(server));
+            }
         }
     }
 

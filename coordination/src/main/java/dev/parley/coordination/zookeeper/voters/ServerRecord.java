@@ -17,7 +17,7 @@ public record ServerRecord(Peer peer, int clientPort, String node, boolean servi
 
     private static final int UNKNOWN_PORT = 0;
 
-    /** The record of a voter that has never registered itself. */
+    /** The record of a voter or a listed server that has never registered itself. */
     static ServerRecord placeholder(Peer voter) {
         return new ServerRecord(voter, UNKNOWN_PORT, nameOf(voter.id()), false, "");
     }

@@ -47,10 +47,7 @@ record ClusterAccess(NodeConfig config, String id, String secret, Optional<NodeT
         }
         return Optional.of(EmbeddedConfig.of(
                         embedded.serverId(),
-                        embedded.peers().stream()
-                                .map(peer -> new EmbeddedConfig.Peer(
-                                        peer.serverId(), peer.host(), peer.quorumPort(), peer.electionPort()))
-                                .toList(),
+                        embedded.peers().stream().map(ZooKeeperPeer::server).toList(),
                         embedded.address(),
                         embedded.self().clientPort(),
                         data)

@@ -53,7 +53,7 @@ final class EnsembleStart {
                                 embedded.others().isEmpty() && !guard.hasMembership() || canListen(embedded.self()))
                         .map(first -> {
                             tables.adoption().requireClusterOf(tables.bootstrap());
-                            guard.admit(embedded, () -> requireSameEnsembleAsPeers(embedded));
+                            guard.admit(embedded, setup.cluster().connection().namespace(), () -> requireSameEnsembleAsPeers(embedded));
                             return server.open(embedded, first);
                         });
             }

@@ -14,6 +14,7 @@ import dev.parley.http.node.ensemble.OwnServer;
 import dev.parley.http.node.ensemble.StoredVoters;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.store.replica.FaultHandler;
+import java.util.List;
 import java.util.Optional;
 
 /** The {@link OwnServer} of a node, whether the node started with it or gets it later. Thread-safe. */
@@ -34,7 +35,8 @@ final class NodeServer implements OwnServer, AutoCloseable {
     synchronized Ensemble.Embedded open(ZooKeeperSettings.Embedded settings, boolean firstFormation) {
         EmbeddedZooKeeper server = serve(setup.cluster(), firstFormation, guard().membershipStore(settings));
         var ensemble = new Ensemble.Embedded(server);
-        running = Optional.of(new Running(ensemble, describe(setup.cluster())));
+        running = Optional.of(new Running(
+                ensemble, describe(setup.cluster()), settings.others().stream().map(ZooKeeperPeer::server).toList()));
         return ensemble;
     }
 
@@ -77,7 +79,7 @@ final class NodeServer implements OwnServer, AutoCloseable {
             server.close();
             throw failure;
         }
-        running = Optional.of(new Running(ensemble, describe(access)));
+        running = Optional.of(new Running(ensemble, describe(access), List.of()));
     }
 
     @Override

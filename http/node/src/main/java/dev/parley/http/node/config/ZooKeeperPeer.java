@@ -1,5 +1,8 @@
 package dev.parley.http.node.config;
 
+import dev.parley.coordination.zookeeper.server.EmbeddedConfig.Peer;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,6 +32,28 @@ public record ZooKeeperPeer(int serverId, String host, int quorumPort, int elect
                 Integer.parseInt(parts.group(4)),
                 Integer.parseInt(parts.group(5)),
                 Integer.parseInt(parts.group(6))));
+    }
+
+    /** The server of this entry, as the other servers reach it. */
+    public Peer server() {
+        return new Peer(serverId, host, quorumPort, electionPort);
+    }
+
+    /** Whether the server has this entry's id and address. */
+    public boolean describes(Peer server) {
+        return server.id() == serverId
+                && server.quorumPort() == quorumPort
+                && server.electionPort() == electionPort
+                && canonical(server.host()).equals(canonical(host));
+    }
+
+    /** ZooKeeper expands IPv6 addresses. A literal in brackets is parsed without a lookup. */
+    private static String canonical(String host) {
+        try {
+            return host.startsWith("[") ? InetAddress.getByName(host).getHostAddress() : host;
+        } catch (UnknownHostException malformed) {
+            return host;
+        }
     }
 
     /** Where it answers to other nodes. */

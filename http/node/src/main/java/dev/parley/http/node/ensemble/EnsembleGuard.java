@@ -5,6 +5,8 @@ import dev.parley.coordination.zookeeper.server.EmbeddedConfig;
 import dev.parley.coordination.zookeeper.server.EmbeddedZooKeeper;
 import dev.parley.coordination.zookeeper.server.Membership;
 import dev.parley.coordination.zookeeper.server.MembershipStore.Agreement;
+import dev.parley.coordination.zookeeper.voters.EnsembleRegistry;
+import dev.parley.coordination.zookeeper.voters.ServerRecord;
 import dev.parley.http.node.config.HttpSettings;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.Ports;
@@ -88,8 +90,7 @@ public final class EnsembleGuard {
 
     /** The store for a server that {@link #admit} has let in. */
     public StoredVoters membershipStore(Embedded settings) {
-        return new StoredVoters(
-                identity, stored().orElseGet(() -> StoredEnsemble.of(settings)).withAddressesOfList());
+        return new StoredVoters(identity, stored().orElseGet(() -> StoredEnsemble.of(settings)));
     }
 
     /** The store for the first server of a joined node. Nothing is written until it is flushed or the voters change. */
@@ -112,10 +113,11 @@ public final class EnsembleGuard {
     /**
      * Stores the ensemble if the node may run in it. The caller holds the directory's lock, and starts the server afterwards.
      *
+     * @param namespace the path of the cluster's znodes
      * @param beforeAdopting runs if the settings are about to become binding, and may throw to prevent that
      * @throws StartFailure if the data belongs to another ensemble
      */
-    public void admit(Embedded settings, Runnable beforeAdopting) {
+    public void admit(Embedded settings, String namespace, Runnable beforeAdopting) {
         EnsembleChoice choice = choose(settings);
         switch (choice) {
             case EnsembleChoice.Adopt adopt -> beforeAdopting.run();
@@ -127,9 +129,22 @@ public final class EnsembleGuard {
             }
             case EnsembleChoice.Refuse refusal -> throw new StartFailure(explain(refusal));
         }
-        Optional<Agreement> membership =
-                choice instanceof EnsembleChoice.Keep ? stored().flatMap(StoredEnsemble::membership) : Optional.empty();
-        identity.rememberEnsemble(StoredEnsemble.of(settings).with(membership).text());
+        StoredEnsemble admitted = stored().filter(former -> choice instanceof EnsembleChoice.Keep)
+                .map(former -> former.relisted(
+                        settings, former.disputedIds().isEmpty() ? List.of() : recordedServers(namespace)))
+                .orElseGet(() -> StoredEnsemble.of(settings));
+        identity.rememberEnsemble(admitted.text());
+    }
+
+    private List<EmbeddedConfig.Peer> recordedServers(String namespace) {
+        try {
+            return EnsembleRegistry.storedIn(data.resolve("zookeeper"), namespace).stream()
+                    .map(ServerRecord::peer)
+                    .toList();
+        } catch (IOException | UncheckedIOException unreadable) {
+            // The server's start finds the same problem, and repairs or reports it. The agreed addresses apply meanwhile.
+            return List.of();
+        }
     }
 
     /**
@@ -137,10 +152,9 @@ public final class EnsembleGuard {
      * the directory's lock.
      */
     public void beginAlone(Embedded settings) {
-        ZooKeeperPeer self = settings.self();
         Membership alone = EmbeddedZooKeeper.beginAlone(
                 data.resolve("zookeeper"),
-                new EmbeddedConfig.Peer(self.serverId(), self.host(), self.quorumPort(), self.electionPort()),
+                settings.self().server(),
                 stored().flatMap(StoredEnsemble::membership).map(Agreement::committed));
         // Without peers the server runs standalone until a node is promoted, and needs no ports for other servers.
         Optional<Agreement> membership =

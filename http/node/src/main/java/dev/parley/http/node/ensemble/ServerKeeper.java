@@ -2,6 +2,7 @@ package dev.parley.http.node.ensemble;
 
 import dev.parley.coordination.zookeeper.connection.Ensemble;
 import dev.parley.coordination.zookeeper.connection.EnsembleConnection;
+import dev.parley.coordination.zookeeper.server.EmbeddedConfig.Peer;
 import dev.parley.coordination.zookeeper.server.ServerStartException;
 import dev.parley.coordination.zookeeper.voters.EnsembleRegistry;
 import dev.parley.coordination.zookeeper.voters.EnsembleView;
@@ -27,6 +28,9 @@ final class ServerKeeper {
     /** The server that this node runs or is about to start. */
     private Optional<ServerRecord> claimed;
 
+    /** The listed servers whose ids this node has yet to reserve. */
+    private List<Peer> unreserved;
+
     private Optional<ServerRecord> published = Optional.empty();
     private String problem = "";
     private String voterAddresses = "";
@@ -37,10 +41,16 @@ final class ServerKeeper {
         this.connection = connection;
         this.registry = registry;
         this.claimed = server.running().map(OwnServer.Running::description);
+        this.unreserved = server.running().map(OwnServer.Running::otherListed).orElse(List.of());
     }
 
     /** Makes the records name this node for its own server and for no other. Returns whether any was written. */
     boolean updateRecords(Optional<EnsembleView> view) throws IOException {
+        // No node can be promoted before the first record exists, so the reservation precedes this node's own record.
+        if (!unreserved.isEmpty()) {
+            registry.reserve(unreserved);
+            unreserved = List.of();
+        }
         if (claimed.isEmpty() && view.isPresent()) {
             claimed = claim(view.get());
         }

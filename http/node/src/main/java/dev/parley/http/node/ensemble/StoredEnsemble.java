@@ -6,9 +6,12 @@ import dev.parley.coordination.zookeeper.server.MembershipStore.Agreement;
 import dev.parley.http.node.config.ZooKeeperPeer;
 import dev.parley.http.node.config.ZooKeeperSettings;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The ensemble that a node's data belongs to. Each line of the stored form is a keyword and a value. Lines with an unknown keyword are
@@ -39,23 +42,60 @@ record StoredEnsemble(int serverId, List<ZooKeeperPeer> voters, Optional<Agreeme
         return new StoredEnsemble(settings.serverId(), settings.others().isEmpty() ? List.of() : settings.peers());
     }
 
-    /** Gives the founding servers in the membership the addresses that they have in the list, which the operator may have changed. */
-    StoredEnsemble withAddressesOfList() {
-        return with(membership.map(state ->
-                new Agreement(readdressed(state.committed()), state.proposed().map(this::readdressed))));
+    /**
+     * The listed ids that may belong to promoted nodes, because ZooKeeper has agreed on other addresses for them. After a restore or a
+     * recovery, version 1.4 and earlier give a promoted node the id of a listed server that has not started yet.
+     */
+    Set<Integer> disputedIds() {
+        return membership.stream()
+                .flatMap(state -> Stream.concat(Stream.of(state.committed()), state.proposed().stream()))
+                .filter(Membership::beganAlone)
+                .flatMap(agreed -> agreed.voters().stream())
+                .filter(server -> server.id() != serverId
+                        && entry(server.id()).filter(listed -> !listed.describes(server)).isPresent())
+                .map(Peer::id)
+                .collect(Collectors.toUnmodifiableSet());
     }
 
-    private Membership readdressed(Membership agreed) {
+    /**
+     * Takes over the list of a starting node, in which the operator may have moved servers, and gives the listed servers in the membership
+     * their listed addresses. A promoted node with a listed id keeps the agreed address.
+     *
+     * <p>Earlier releases store a move in the list alone, so a moved server has a {@linkplain #disputedIds disputed id} too. Only the
+     * server's own record tells it from a promoted node.
+     *
+     * @param recorded the addresses that the servers have published; only needed for disputed ids
+     */
+    StoredEnsemble relisted(ZooKeeperSettings.Embedded settings, List<Peer> recorded) {
+        StoredEnsemble next = of(settings);
+        Set<Integer> promoted = new HashSet<>(disputedIds());
+        for (Peer server : recorded) {
+            if (lists(server) || next.lists(server)) {
+                promoted.remove(server.id());
+            }
+        }
+        return next.with(membership.map(state -> new Agreement(
+                next.readdressed(state.committed(), promoted),
+                state.proposed().map(proposed -> next.readdressed(proposed, promoted)))));
+    }
+
+    private Membership readdressed(Membership agreed, Set<Integer> promoted) {
         return new Membership(
                 agreed.version(),
                 agreed.voters().stream()
-                        .map(server -> voters.stream()
-                                .filter(voter -> voter.serverId() == server.id())
-                                .map(voter ->
-                                        new Peer(server.id(), voter.host(), voter.quorumPort(), voter.electionPort()))
-                                .findFirst()
+                        .map(server -> entry(server.id())
+                                .filter(listed -> !promoted.contains(server.id()))
+                                .map(ZooKeeperPeer::server)
                                 .orElse(server))
                         .toList());
+    }
+
+    private boolean lists(Peer server) {
+        return voters.stream().anyMatch(listed -> listed.describes(server));
+    }
+
+    private Optional<ZooKeeperPeer> entry(int id) {
+        return voters.stream().filter(listed -> listed.serverId() == id).findFirst();
     }
 
     StoredEnsemble with(Optional<Agreement> agreed) {

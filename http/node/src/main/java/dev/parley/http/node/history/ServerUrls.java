@@ -30,7 +30,12 @@ public final class ServerUrls {
                     .noneMatch(other -> other.id() != voter.id() && other.host().equals(voter.host()));
             nodeOf(voter, hasOwnHost, urls).ifPresent(url -> byServer.put(voter.id(), url.toString()));
         }
-        founders.forEach(founder -> byServer.put(founder.serverId(), founder.url()));
+        for (ZooKeeperPeer founder : founders) {
+            // A voter with a founder's id and another address may be a promoted node.
+            if (voters.stream().allMatch(voter -> voter.id() != founder.serverId() || founder.describes(voter))) {
+                byServer.put(founder.serverId(), founder.url());
+            }
+        }
         return byServer;
     }
 

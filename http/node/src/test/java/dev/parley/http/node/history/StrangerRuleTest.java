@@ -119,4 +119,16 @@ final class StrangerRuleTest {
                                 new Peer(4, "c", 2888, 3888)),
                         List.of("http://a:7070", "https://b:7071", "https://b:7072", "http://c:7070", "not a URL")));
     }
+
+    @Test
+    void aPromotedNodeWithAFoundersIdIsNotTakenForThatFounder() {
+        List<ZooKeeperPeer> founders = List.of(
+                new ZooKeeperPeer(2, "[::2]", 2888, 3888, 2181, 80), new ZooKeeperPeer(3, "lost", 2888, 3888, 2181, 80));
+        List<Peer> voters = List.of(new Peer(2, "[0:0:0:0:0:0:0:2]", 2888, 3888), new Peer(3, "new", 22070, 27070));
+
+        assertEquals(
+                Map.of(2, "http://[::2]:80", 3, "http://new:7070"),
+                ServerUrls.of(founders, voters, List.of("http://lost:80", "http://new:7070")));
+        assertEquals(Map.of(2, "http://[::2]:80"), ServerUrls.of(founders, voters, List.of("http://lost:80")));
+    }
 }
