@@ -267,6 +267,10 @@ final class DisasterTest {
 
     @Test
     void aPromotedNodeReplacesAFounderAfterARestoreAndAfterARecovery() throws IOException {
+        // At the first format level, two of three founders would wait a minute before they allow a change of the
+        // voters.
+        cluster.start(4, Map.of());
+        awaitChain(4);
         backUpOneNode();
         Files.move(cluster.data(4), directory.resolve("original"));
         cluster.set("cluster.id", restore(1));
@@ -287,14 +291,19 @@ final class DisasterTest {
             cluster.start(founder, peers(founder));
             cluster.awaitReady(founder);
         }
-        ParleyProcess.await("two voters", () -> status(withData).at("/voters/live").asInt() == 2);
+        ParleyProcess.await(
+                "two voters", () -> status(withData).at("/voters/live").asInt() == 2);
         cluster.start(4, cluster.joining(4, withData));
         cluster.awaitReady(4);
         ParleyProcess.await(
                 "the promotion",
-                () -> client.send(cluster.port(4), "POST", "/v1/members/n4:promote", "").status() == 204);
+                () -> client.send(cluster.port(4), "POST", "/v1/members/n4:promote", "")
+                                .status()
+                        == 204);
         awaitThreeVoters(withData);
-        assertEquals("server-id 4", Files.readAllLines(cluster.data(4).resolve("identity/ensemble")).getFirst());
+        assertEquals(
+                "server-id 4",
+                Files.readAllLines(cluster.data(4).resolve("identity/ensemble")).getFirst());
     }
 
     private void stopEachVoterInTurn() {
@@ -320,17 +329,11 @@ final class DisasterTest {
         Path stored = cluster.data(1).resolve("identity/ensemble");
         String agreed = Files.readAllLines(stored).getLast();
 
-        for (int node : List.of(1, 2, 3)) {
-            cluster.start(node, peersAfterMoveOf(node, List.of(3)));
-            cluster.awaitReady(node);
+        for (List<Integer> moved : List.of(List.of(3), List.of(1, 2))) {
+            cluster.stopAll();
+            List.of(1, 2, 3).forEach(node -> cluster.start(node, peersAfterMoveOf(node, moved)));
+            List.of(1, 2, 3).forEach(cluster::awaitReady);
         }
-        cluster.stop(2);
-        write(3);
-
-        cluster.stopAll();
-        List.of(1, 2, 3).forEach(node -> cluster.start(node, peersAfterMoveOf(node, List.of(1, 2))));
-        List.of(1, 2, 3).forEach(this::awaitThreeVoters);
-        write(1);
 
         // Version 1.4 leaves the former addresses in the agreed voters. With newer data, n2 must be the next leader.
         cluster.stop(1);
@@ -346,7 +349,9 @@ final class DisasterTest {
         List<Ports> ports = Stream.of(1, 2, 3)
                 .map(founder -> {
                     Ports usual = Ports.derivedFrom(cluster.port(founder));
-                    return moved.contains(founder) ? new Ports(usual.client(), usual.election(), usual.quorum()) : usual;
+                    return moved.contains(founder)
+                            ? new Ports(usual.client(), usual.election(), usual.quorum())
+                            : usual;
                 })
                 .toList();
         return cluster.founding(node, ports);

@@ -89,7 +89,8 @@ final class ReleasedDataCluster implements AutoCloseable {
                             + http;
                 })
                 .collect(Collectors.joining(","));
-        return List.of("--zookeeper.embedded.server-id=" + Math.min(node, NODES), "--zookeeper.embedded.peers=" + peers);
+        return List.of(
+                "--zookeeper.embedded.server-id=" + Math.min(node, NODES), "--zookeeper.embedded.peers=" + peers);
     }
 
     /** @param node 4 is the {@linkplain #loseLastFounder lost founder} */

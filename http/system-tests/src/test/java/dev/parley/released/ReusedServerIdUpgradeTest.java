@@ -1,6 +1,7 @@
 package dev.parley.released;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("extended")
 final class ReusedServerIdUpgradeTest {
     private static final ReleasedDataFixture BACKUP = ReleasedDataFixture.of("157ce3aa");
+    private static final int LOST_FOUNDER = 4;
 
     @TempDir
     Path directory;
@@ -33,6 +35,11 @@ final class ReusedServerIdUpgradeTest {
                     cluster.allHoldTheSame("after the upgrade of n" + node);
                 }
 
+                cluster.start(LOST_FOUNDER, today);
+                String refusal = assertThrows(AssertionError.class, cluster.node(LOST_FOUNDER)::ready)
+                        .getMessage();
+                assertTrue(refusal.contains("server id 3 belongs to a node that was promoted"), refusal);
+
                 // With newer data than n2, the promoted node must win the next election.
                 cluster.node(2).stop();
                 awaitWrite(cluster.client(3));
@@ -45,7 +52,6 @@ final class ReusedServerIdUpgradeTest {
                 load.finish();
                 assertEquals(List.of(), load.violations());
                 cluster.allHoldTheSame("at the end");
-                System.out.println("FIGURES " + cluster.client(1).get("/v1/kv/load/0") + " " + cluster.client(1).get("/v1/kv/load/1") + " " + cluster.client(1).get("/v1/kv/load/2"));
             }
         }
     }
@@ -59,12 +65,15 @@ final class ReusedServerIdUpgradeTest {
             cluster.node(node).ready();
         }
         ReleasedDataClient first = cluster.client(1);
-        ReleasedDataNode.await("second voter", () -> first.get("/v1/status").at("/voters/live").asInt() == 2);
-        ReleasedDataNode.await("promotion", () -> first.send("POST", "/v1/members/n3:promote").status() == 204);
+        ReleasedDataNode.await(
+                "second voter", () -> first.get("/v1/status").at("/voters/live").asInt() == 2);
+        ReleasedDataNode.await(
+                "promotion", () -> first.send("POST", "/v1/members/n3:promote").status() == 204);
         assertTrue(Files.readString(directory.resolve("n3/identity/ensemble")).startsWith("server-id 3\n"));
     }
 
     private static void awaitWrite(ReleasedDataClient node) {
-        ReleasedDataNode.await("write", () -> node.sendJson("PUT", "/v1/kv/newest", "1").status() / 100 == 2);
+        ReleasedDataNode.await(
+                "write", () -> node.sendJson("PUT", "/v1/kv/newest", "1").status() / 100 == 2);
     }
 }

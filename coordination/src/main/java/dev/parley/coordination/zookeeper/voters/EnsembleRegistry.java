@@ -58,7 +58,8 @@ public final class EnsembleRegistry {
         StoredTree tree = StoredTree.load(dataDir);
         String servers = namespace + SERVERS;
         return tree.children(servers).stream()
-                .flatMap(id -> tree.get(servers + "/" + id).flatMap(znode -> ServerRecord.decode(id, znode.data())).stream())
+                .flatMap(id ->
+                        tree.get(servers + "/" + id).flatMap(znode -> ServerRecord.decode(id, znode.data())).stream())
                 .toList();
     }
 
@@ -139,10 +140,14 @@ public final class EnsembleRegistry {
      * votes, and the others may start much later or never.
      */
     public void reserve(List<Peer> listed) throws IOException {
-        String configuration = call(zooKeeper -> new String(zooKeeper.getData(ZooDefs.CONFIG_NODE, false, null), UTF_8));
-        Set<Integer> voting = Membership.parse(configuration).map(Membership::ids).orElse(Set.of());
+        String configuration =
+                call(zooKeeper -> new String(zooKeeper.getData(ZooDefs.CONFIG_NODE, false, null), UTF_8));
+        Set<Integer> voting =
+                Membership.parse(configuration).map(Membership::ids).orElse(Set.of());
         // A promoted node takes the id above the highest one, so the first record already protects the whole list.
-        for (Peer server : listed.stream().sorted(Comparator.comparingInt(Peer::id).reversed()).toList()) {
+        for (Peer server : listed.stream()
+                .sorted(Comparator.comparingInt(Peer::id).reversed())
+                .toList()) {
             // A voter without a record may run in an earlier release, and a placeholder would count it as down.
             if (!voting.contains(server.id())) {
                 register(ServerRecord.placeholder(server));

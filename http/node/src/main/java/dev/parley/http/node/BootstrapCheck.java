@@ -13,6 +13,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Whether this is the beginning. Two things are only done then: counting an empty ZooKeeper directory as one that never
@@ -27,6 +28,7 @@ final class BootstrapCheck {
     private final AtomicBoolean followsLog;
     private volatile Optional<UUID> log = Optional.empty();
     private final List<ZooKeeperPeer> others;
+    private final Supplier<Set<Integer>> disputedIds;
     private final PeerClient client;
     private final Map<ZooKeeperPeer, Word> lastAnswers = new ConcurrentHashMap<>();
 
@@ -34,17 +36,20 @@ final class BootstrapCheck {
      * @param mayBegin whether the configuration lets this node found a log
      * @param zookeeperBeganEmpty whether the embedded server had acknowledged nothing when this process began
      * @param followsLog whether the tables belong to a log
+     * @param disputedIds the listed server ids that belong to promoted nodes, as far as this node knows
      */
     BootstrapCheck(
             boolean mayBegin,
             boolean zookeeperBeganEmpty,
             boolean followsLog,
             List<ZooKeeperPeer> others,
+            Supplier<Set<Integer>> disputedIds,
             PeerClient client) {
         this.mayBegin = mayBegin;
         this.zookeeperBeganEmpty = zookeeperBeganEmpty;
         this.followsLog = new AtomicBoolean(followsLog);
         this.others = others;
+        this.disputedIds = disputedIds;
         this.client = client;
     }
 
@@ -81,6 +86,16 @@ final class BootstrapCheck {
             }
         }
         return differing;
+    }
+
+    /** Whether a peer has reported that a promoted node has this id. ZooKeeper would count two servers with one id as the same voter. */
+    boolean isTaken(int serverId) {
+        return lastAnswers.values().stream()
+                .anyMatch(word -> word.disputedServers().contains(serverId));
+    }
+
+    Set<Integer> disputedServerIds() {
+        return disputedIds.get();
     }
 
     List<Integer> otherServerIds() {
@@ -124,7 +139,8 @@ final class BootstrapCheck {
             boolean bringsData,
             boolean zookeeperEmpty,
 
-            Optional<Set<Integer>> otherServers) {}
+            Optional<Set<Integer>> otherServers,
+            Set<Integer> disputedServers) {}
 
     private static Optional<Set<Integer>> serverIds(JsonNode array) {
         Set<Integer> ids = new HashSet<>();
@@ -140,7 +156,8 @@ final class BootstrapCheck {
                         content.path("follows_log").asBoolean(true),
                         content.path("brings_data").asBoolean(false),
                         content.path("zookeeper_empty").asBoolean(false),
-                        serverIds(content.path("other_servers")));
+                        serverIds(content.path("other_servers")),
+                        serverIds(content.path("disputed_servers")).orElse(Set.of()));
                 lastAnswers.put(peer, word);
                 yield Optional.of(word);
             }

@@ -53,7 +53,10 @@ final class EnsembleStart {
                                 embedded.others().isEmpty() && !guard.hasMembership() || canListen(embedded.self()))
                         .map(first -> {
                             tables.adoption().requireClusterOf(tables.bootstrap());
-                            guard.admit(embedded, setup.cluster().connection().namespace(), () -> requireSameEnsembleAsPeers(embedded));
+                            guard.admit(
+                                    embedded,
+                                    setup.cluster().connection().namespace(),
+                                    () -> requireSameEnsembleAsPeers(embedded));
                             return server.open(embedded, first);
                         });
             }
@@ -73,6 +76,11 @@ final class EnsembleStart {
         tables.bootstrap().peerOfAnotherEnsemble(embedded.serverId()).ifPresent(peer -> {
             throw new StartFailure(messages.otherEnsemble(peer));
         });
+        if (tables.bootstrap().isTaken(embedded.serverId())) {
+            throw new StartFailure(
+                    "server id " + embedded.serverId() + " belongs to a node that was promoted after a restore"
+                            + " or a recovery; start this node with --join in place of zookeeper.embedded.peers and server-id");
+        }
     }
 
     /**

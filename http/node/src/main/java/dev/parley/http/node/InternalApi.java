@@ -138,7 +138,8 @@ final class InternalApi implements InternalAnswers {
                         + own.replacedLogs().stream()
                                 .map(log -> "\"" + log + "\"")
                                 .toList() + ",\"zookeeper_empty\":"
-                        + now.zookeeperBeganEmpty() + ",\"other_servers\":" + now.otherServerIds() + ",\"log\":\""
+                        + now.zookeeperBeganEmpty() + ",\"other_servers\":" + now.otherServerIds()
+                        + ",\"disputed_servers\":" + now.disputedServerIds() + ",\"log\":\""
                         + now.log().map(UUID::toString).orElse("") + "\",\"history\":\"" + own.encode() + "\"}";
             }
             case JOIN ->

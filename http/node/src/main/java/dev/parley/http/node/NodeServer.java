@@ -36,7 +36,9 @@ final class NodeServer implements OwnServer, AutoCloseable {
         EmbeddedZooKeeper server = serve(setup.cluster(), firstFormation, guard().membershipStore(settings));
         var ensemble = new Ensemble.Embedded(server);
         running = Optional.of(new Running(
-                ensemble, describe(setup.cluster()), settings.others().stream().map(ZooKeeperPeer::server).toList()));
+                ensemble,
+                describe(setup.cluster()),
+                settings.others().stream().map(ZooKeeperPeer::server).toList()));
         return ensemble;
     }
 

@@ -14,6 +14,7 @@ import dev.parley.http.node.directory.LocalTables;
 import dev.parley.http.node.directory.MemberFile;
 import dev.parley.http.node.directory.NodeDirectory;
 import dev.parley.http.node.directory.UnfoundedLog;
+import dev.parley.http.node.ensemble.EnsembleGuard;
 import dev.parley.http.node.ensemble.PeerPromotion;
 import dev.parley.http.node.ensemble.VoterService;
 import dev.parley.http.node.runtime.StartTask;
@@ -26,6 +27,7 @@ import dev.parley.store.view.ClusterEvents.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -219,7 +221,7 @@ final class ReplicaAssembly {
         var client = new PeerClient(cluster.secret(), cluster.peers(), runtime.failures());
         return switch (setup.config().zookeeper()) {
             case ZooKeeperSettings.External external ->
-                new BootstrapCheck(external.mayFound(), false, followsLog, List.of(), client);
+                new BootstrapCheck(external.mayFound(), false, followsLog, List.of(), Set::of, client);
             case ZooKeeperSettings.Embedded embedded ->
                 new BootstrapCheck(
                         true,
@@ -227,6 +229,7 @@ final class ReplicaAssembly {
                                 cluster.embedded(directory.zookeeper()).orElseThrow()),
                         followsLog,
                         embedded.others(),
+                        new EnsembleGuard(directory.path())::disputedIds,
                         client);
         };
     }

@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -104,6 +105,16 @@ final class BootstrapCheckTest {
         assertEquals(Optional.empty(), freshness(true, false, empty, released).peerOfAnotherEnsemble(3));
     }
 
+    @Test
+    void onlyTheServerIdThatAPeerReportsAsDisputedIsTaken() throws IOException {
+        String answer = "{\"follows_log\":true,\"disputed_servers\":[3]}";
+        var check = freshness(true, false, peer(200, true, false), peer(200, answer));
+
+        assertEquals(Optional.of(false), check.isFirstFormation(pause));
+        assertTrue(check.isTaken(3));
+        assertFalse(check.isTaken(2));
+    }
+
     private ZooKeeperPeer server(int id, String answer) throws IOException {
         ZooKeeperPeer peer = peer(200, answer);
         return new ZooKeeperPeer(
@@ -125,7 +136,7 @@ final class BootstrapCheckTest {
 
     private static BootstrapCheck freshness(boolean zookeeperEmpty, boolean followsLog, ZooKeeperPeer... others) {
         return new BootstrapCheck(
-                true, zookeeperEmpty, followsLog, List.of(others), new PeerClient(SECRET, PeerHttp.PLAIN));
+                true, zookeeperEmpty, followsLog, List.of(others), Set::of, new PeerClient(SECRET, PeerHttp.PLAIN));
     }
 
     private ZooKeeperPeer peer(int status, boolean followsLog, boolean zookeeperEmpty) throws IOException {

@@ -21,6 +21,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Applies {@link EnsembleChoice} to a data directory. */
 public final class EnsembleGuard {
@@ -80,6 +81,11 @@ public final class EnsembleGuard {
     /** The stored voters; empty while the configured list applies. */
     public Optional<Agreement> agreement() {
         return stored().flatMap(StoredEnsemble::membership);
+    }
+
+    /** The listed server ids that belong to promoted nodes. Until {@link #admit}, the result may include a server that has moved. */
+    public Set<Integer> disputedIds() {
+        return stored().map(StoredEnsemble::disputedIds).orElse(Set.of());
     }
 
     /** For a node that continues with a new log, and so must not return to its former voters. */
@@ -142,7 +148,8 @@ public final class EnsembleGuard {
                     .map(ServerRecord::peer)
                     .toList();
         } catch (IOException | UncheckedIOException unreadable) {
-            // The server's start finds the same problem, and repairs or reports it. The agreed addresses apply meanwhile.
+            // The server's start finds the same problem, and repairs or reports it. The agreed addresses apply
+            // meanwhile.
             return List.of();
         }
     }

@@ -52,7 +52,9 @@ record StoredEnsemble(int serverId, List<ZooKeeperPeer> voters, Optional<Agreeme
                 .filter(Membership::beganAlone)
                 .flatMap(agreed -> agreed.voters().stream())
                 .filter(server -> server.id() != serverId
-                        && entry(server.id()).filter(listed -> !listed.describes(server)).isPresent())
+                        && entry(server.id())
+                                .filter(listed -> !listed.describes(server))
+                                .isPresent())
                 .map(Peer::id)
                 .collect(Collectors.toUnmodifiableSet());
     }

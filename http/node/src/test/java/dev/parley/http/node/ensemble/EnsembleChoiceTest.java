@@ -119,7 +119,8 @@ final class EnsembleChoiceTest {
 
         assertEquals(text, stored.text());
         assertEquals(
-                text.replace("former", "old3"), stored.relisted(THIRD, List.of()).text());
+                text.replace("former", "old3"),
+                stored.relisted(THIRD, List.of()).text());
         assertEquals(Optional.empty(), StoredEnsemble.parse(text.replace(",version=100000007", "")));
         assertEquals(Optional.empty(), StoredEnsemble.parse(text.replace("committed", "other")));
     }

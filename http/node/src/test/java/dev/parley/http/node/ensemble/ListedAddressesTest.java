@@ -72,11 +72,14 @@ final class ListedAddressesTest {
     }
 
     private static StoredEnsemble start(StoredEnsemble stored, String list, String recorded) {
-        return StoredEnsemble.parse(stored.relisted(settings(list), servers(recorded)).text()).orElseThrow();
+        return StoredEnsemble.parse(
+                        stored.relisted(settings(list), servers(recorded)).text())
+                .orElseThrow();
     }
 
     private static StoredEnsemble stored(String list, long version, String agreed) {
-        return StoredEnsemble.of(settings(list)).with(Optional.of(Agreement.of(new Membership(version, servers(agreed)))));
+        return StoredEnsemble.of(settings(list))
+                .with(Optional.of(Agreement.of(new Membership(version, servers(agreed)))));
     }
 
     private static Embedded settings(String hosts) {

@@ -123,7 +123,8 @@ final class StrangerRuleTest {
     @Test
     void aPromotedNodeWithAFoundersIdIsNotTakenForThatFounder() {
         List<ZooKeeperPeer> founders = List.of(
-                new ZooKeeperPeer(2, "[::2]", 2888, 3888, 2181, 80), new ZooKeeperPeer(3, "lost", 2888, 3888, 2181, 80));
+                new ZooKeeperPeer(2, "[::2]", 2888, 3888, 2181, 80),
+                new ZooKeeperPeer(3, "lost", 2888, 3888, 2181, 80));
         List<Peer> voters = List.of(new Peer(2, "[0:0:0:0:0:0:0:2]", 2888, 3888), new Peer(3, "new", 22070, 27070));
 
         assertEquals(
