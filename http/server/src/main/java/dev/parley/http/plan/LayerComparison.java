@@ -1,6 +1,7 @@
 package dev.parley.http.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.google.common.collect.Maps;
 import dev.parley.coordination.secret.SealedText;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,6 +38,7 @@ import java.util.stream.Stream;
 final class LayerComparison {
     private final WantedLayer files;
     private final StoredLayer stored;
+    private final Predicate<String> inheritsBoolean;
 
     private final NavigableMap<String, FileValue> wanted;
     private final Map<String, FileValue> listConflicts;
@@ -45,9 +48,10 @@ final class LayerComparison {
     private final Set<String> sealedSettings = new HashSet<>();
     private final NavigableMap<String, Item> items = new TreeMap<>();
 
-    LayerComparison(WantedLayer files, StoredLayer stored) {
+    LayerComparison(WantedLayer files, StoredLayer stored, Predicate<String> inheritsBoolean) {
         this.files = files;
         this.stored = stored;
+        this.inheritsBoolean = inheritsBoolean;
 
         if (files.values().size() > Limits.CHANGES_PER_PROPOSAL_MAX) {
             requireFits();
@@ -177,12 +181,18 @@ final class LayerComparison {
         if (former == null) {
             // An empty object only says that the branch exists, which the values that stay below it do as well.
             if (EntryPaths.below(path, items).values().stream().noneMatch(item -> item.kind() == Kind.KEEP)) {
-                items.put(path, new Item(Kind.ADD, path, Optional.empty(), Optional.of(value)));
+                items.put(path, new Item(Kind.ADD, path, Optional.empty(), Optional.of(typed(value))));
             }
         } else if (!JsonEquality.same(former, value.value())) {
             requireStillSealed(path, former, value);
-            items.put(path, new Item(Kind.CHANGE, path, Optional.of(former), Optional.of(value)));
+            items.put(path, new Item(Kind.CHANGE, path, Optional.of(former), Optional.of(typed(value))));
         }
+    }
+
+    /** Only new and changed values take an inherited type, so that an unchanged file rewrites nothing. */
+    private FileValue typed(FileValue value) {
+        FileValue asBoolean = StoredTypes.like(BooleanNode.TRUE, value);
+        return !asBoolean.equals(value) && inheritsBoolean.test(PropertyNames.of(value.path())) ? asBoolean : value;
     }
 
     /** Plain text in place of a secret is either a placeholder that would break the program, or a secret that would enter the history. */

@@ -5,6 +5,7 @@ import com.google.common.collect.Maps;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.function.Predicate;
 
 /**
  * What parsed files define below one prefix.
@@ -22,12 +23,13 @@ public record WantedLayer(
         boolean prunes) {
     /**
      * @param stored the entries by their paths relative to the prefix
+     * @param inheritsBoolean whether the weaker layers give a name a boolean
      * @throws PlanRefusal if the files cannot be applied without losing a value that must stay, or do not fit into one release
      */
-    public LayerDiff compare(Map<String, JsonNode> stored) {
+    public LayerDiff compare(Map<String, JsonNode> stored, Predicate<String> inheritsBoolean) {
         StoredLayer layer = isVerbatim
                 ? StoredLayer.unsplit(Maps.filterKeys(stored, values::containsKey))
                 : new StoredLayer(stored).withNewObjects(objects);
-        return new LayerComparison(this, layer).result();
+        return new LayerComparison(this, layer, inheritsBoolean).result();
     }
 }

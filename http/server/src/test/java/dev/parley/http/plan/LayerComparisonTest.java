@@ -18,7 +18,7 @@ final class LayerComparisonTest {
         var origin = new FileValue.Origin("shop-prod.yml", FileValue.Syntax.TYPED);
         var values = new TreeMap<>(Map.of(filePath, new FileValue(filePath, TextNode.valueOf(fileText), origin)));
         return new WantedLayer("shop/prod/", values, List.of(), false, false)
-                .compare(Map.of(secretPath, TextNode.valueOf(SEALED + "old")));
+                .compare(Map.of(secretPath, TextNode.valueOf(SEALED + "old")), name -> false);
     }
 
     @ParameterizedTest

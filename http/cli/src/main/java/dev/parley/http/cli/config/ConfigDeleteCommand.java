@@ -8,6 +8,7 @@ import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.client.NodeWarnings;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.Confirmation;
 import dev.parley.http.cli.shared.terminal.ExitCode;
@@ -49,6 +50,8 @@ public final class ConfigDeleteCommand extends AskingCommand {
     @Parameters(paramLabel = "<path>", description = "The path of the entry, or with --prefix, a prefix.")
     String path = "";
 
+    private Optional<ChangePlan> plan = Optional.empty();
+
     @Override
     public void run() {
         if (change.isDeferred()) {
@@ -58,21 +61,35 @@ public final class ConfigDeleteCommand extends AskingCommand {
         long deleted = isPrefix ? deletePrefix() : deleteEntry();
         print(Endpoint.JSON.createObjectNode().put("deleted", deleted), Long.toString(deleted));
         report("deleted " + ChangeOptions.entries(deleted) + (isPrefix ? " with the prefix " : " at ") + path);
+        if (deleted > 0) {
+            plan.ifPresent(made -> made.briefEffect().forEach(this::report));
+        }
     }
 
     private long deleteEntry() {
         ObjectNode release = Endpoint.JSON.createObjectNode();
         release.putArray("changes").addObject().put("path", path).put("delete", true);
         confirm(release);
-        String query = comment.isEmpty() ? "" : "?comment=" + Percent.encode(comment);
-        long deleted = Long.parseLong(change.send("/v1/config/" + Percent.encode(path) + query, this::delete)
-                .header("Parley-Deleted")
-                .orElse("0"));
+        long deleted = change.strict().isGiven() ? deleteAsPlanned(release) : deleteUnconditionally();
         if (deleted == 0) {
             mentionEntriesBelow(path.endsWith("/") ? path : path + "/");
-            PathHints.read(this, path).flatMap(PathHints::storedElsewhere).ifPresent(this::note);
         }
         return deleted;
+    }
+
+    private long deleteAsPlanned(ObjectNode release) {
+        int stored = plan.orElseThrow().deletedPaths().size();
+        if (stored > 0) {
+            send(release);
+        }
+        return stored;
+    }
+
+    private long deleteUnconditionally() {
+        String query = comment.isEmpty() ? "" : "?comment=" + Percent.encode(comment);
+        NodeAnswer answer = change.send("/v1/config/" + Percent.encode(path) + query, this::delete);
+        NodeWarnings.inHeader(answer).forEach(this::warn);
+        return Long.parseLong(answer.header("Parley-Deleted").orElse("0"));
     }
 
     private void mentionEntriesBelow(String folder) {
@@ -97,20 +114,24 @@ public final class ConfigDeleteCommand extends AskingCommand {
                             .flatMap(PathHints::storedElsewhere)
                             .orElse("there is nothing to delete at " + path));
         }
+        confirm(release);
         change.printResult(this, send(release));
     }
 
     private long deletePrefix() {
         ObjectNode release = release();
         if (!release.path("changes").isEmpty()) {
+            confirm(release);
             send(release);
         }
         return release.path("changes").size();
     }
 
     private NodeAnswer send(ObjectNode release) {
-        confirm(release);
-        return change.send(change.url(), url -> post(url, change.body(release, comment)));
+        ObjectNode body = change.body(change.guard(release, ChangePlan.jsonOf(plan)), comment);
+        NodeAnswer answer = change.send(change.url(), url -> post(url, body));
+        NodeWarnings.inBody(answer.json()).forEach(this::warn);
+        return answer;
     }
 
     /** Shows the warnings of the node's plan, and asks a user at a terminal before a prefix, a whole layer or a secret is deleted. */
@@ -118,9 +139,11 @@ public final class ConfigDeleteCommand extends AskingCommand {
         List<String> paths = release.path("changes").findValuesAsText("path");
         boolean touchesLayer = paths.stream()
                 .anyMatch(entry -> !entry.endsWith("/") && LayerPath.of(entry).isPresent());
-        Optional<ChangePlan> plan =
-                touchesLayer ? ChangePlan.requestIfSupported(url -> post(url, release)) : Optional.empty();
-        plan.ifPresent(shown -> shown.warnings().forEach(warning -> note("warning: " + warning)));
+        if (touchesLayer || change.strict().isGiven()) {
+            plan = ChangePlan.requestIfSupported(url -> post(url, release));
+        }
+        change.strict().check(ChangePlan.jsonOf(plan));
+        plan.ifPresent(shown -> shown.warnings().forEach(this::warn));
         if (isPrefix && !change.isReview()) {
             confirmation.require(terminal, () -> question(paths));
         } else {

@@ -70,9 +70,10 @@ public final class ConfigDiffCommand extends AskingCommand {
             throw usageError(
                     "compare revisions (17 20), two prefixes (shop/eu/ shop/us/) or two profiles (--app orders dev prod); --prefix is for revisions only");
         }
-        NodeAnswer before = get(target(from));
-        NodeAnswer after = get(target(to)
-                + before.header("Parley-Revision")
+        NodeAnswer before = read(from, "");
+        NodeAnswer after = read(
+                to,
+                before.header("Parley-Revision")
                         .map(revision -> "&revision=" + revision)
                         .orElse(""));
         return compare(before.json(), after.json());
@@ -82,10 +83,10 @@ public final class ConfigDiffCommand extends AskingCommand {
         return argument.matches("\\+?\\d{1,18}");
     }
 
-    private String target(String side) {
+    private NodeAnswer read(String side, String query) {
         return application.isEmpty()
-                ? "/v1/config?relative=true&prefix=" + Percent.encode(side)
-                : ProfileOption.target(application, side, "flat");
+                ? get("/v1/config?relative=true&prefix=" + Percent.encode(side) + query)
+                : ProfileOption.read(this, application, side, "flat", query);
     }
 
     private static ArrayNode compare(JsonNode before, JsonNode after) {

@@ -36,15 +36,12 @@ public final class ConfigExplainCommand extends AskingCommand {
 
     @Override
     public void run() {
-        NodeAnswer answer = get(profiles.target(application, "explain") + seenBy.query());
+        NodeAnswer answer = profiles.read(this, application, "explain", seenBy.query());
         if (form.isJson()) {
             terminal.out().println(answer.text());
             return;
         }
         List<JsonNode> values = answer.json().path("values").valueStream().toList();
-        if (values.isEmpty()) {
-            terminal.err().println("no layer of " + application + " has entries");
-        }
         int nameWidth =
                 values.stream().mapToInt(value -> name(value).length()).max().orElse(1);
         int valueWidth = values.stream()

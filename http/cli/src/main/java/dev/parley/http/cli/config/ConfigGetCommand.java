@@ -77,8 +77,7 @@ public final class ConfigGetCommand extends AskingCommand {
         require(pointer.isEmpty(), "--pointer requires --secret");
         if (!application.isEmpty()) {
             require(path.isEmpty(), "--app prints a whole application, so it cannot be combined with a path");
-            printText(
-                    get(profiles.target(application, requestedForm()) + query()).text());
+            printText(profiles.read(this, application, requestedForm(), query()).text());
             return;
         }
         require(profiles.profiles().isEmpty(), "--profile requires --app");

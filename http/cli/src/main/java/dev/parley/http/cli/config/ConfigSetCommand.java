@@ -9,7 +9,6 @@ import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.Confirmation;
 import dev.parley.http.cli.shared.terminal.FreeText;
 import dev.parley.http.cli.shared.terminal.OneLine;
-import dev.parley.http.cli.shared.terminal.StreamKind;
 import dev.parley.http.message.Percent;
 import dev.parley.store.data.LayerPath;
 import java.nio.charset.StandardCharsets;
@@ -95,34 +94,43 @@ public final class ConfigSetCommand extends AskingCommand {
             throw usageError("--applied cannot be combined with --stage or --review");
         }
         byte[] value = value();
-        var entry = new EntryChange(this, path, value);
-        entry.plan(unseal, ifRevision.value(), question -> confirmation.require(terminal, question));
-        // The release of several spellings carries the condition in its body.
-        if (!entry.hasFollowers()) {
-            ifRevision.addTo(headers);
-        }
+        var entry = new EntryChange(this, change, path, value);
+        NodeAnswer answer = entry.make(
+                unseal,
+                ifRevision.value(),
+                question -> confirmation.require(terminal, question),
+                () -> store(entry, value, new HashMap<>(headers)));
         if (change.isDeferred()) {
-            change.printResult(this, release(entry, headers));
-        } else if (entry.hasFollowers()) {
-            ObjectNode result = entry.asResponseForEntry(release(entry, headers).json());
+            change.printResult(this, answer);
+            return;
+        }
+        if (needsRelease(entry)) {
+            ObjectNode result = entry.asResponseForEntry(answer.json());
             print(result, change.result(result));
             change.noteNextStep(this, result);
         } else {
-            try {
-                change.printResult(this, put(value, headers));
-            } catch (CommandFailure failure) {
-                throw failure.status() == 400 ? entry.explained(failure) : failure;
-            }
+            change.printResult(this, answer);
         }
-        // A script may only have permission to write, and each refused read would be recorded in the audit log.
-        if (!form.isJson() && terminal.errKind() == StreamKind.TERMINAL) {
-            PathHints.read(this, path).ifPresent(this::printHints);
-        }
+        entry.effect().forEach(this::report);
     }
 
-    private void printHints(PathHints hints) {
-        if (hints.isOnlyEntry()) {
-            report(hints.layer() + " has no other entries; if you expected some, check its spelling");
+    private boolean needsRelease(EntryChange entry) {
+        return change.isDeferred()
+                || entry.changesOtherEntries()
+                || change.strict().isGiven();
+    }
+
+    private NodeAnswer store(EntryChange entry, byte[] value, Map<String, String> headers) {
+        if (!entry.changesOtherEntries()) {
+            ifRevision.addTo(headers);
+        }
+        if (needsRelease(entry)) {
+            return release(entry, headers);
+        }
+        try {
+            return put(value, headers);
+        } catch (CommandFailure failure) {
+            throw failure.status() == 400 ? entry.explained(failure) : failure;
         }
     }
 
@@ -154,7 +162,6 @@ public final class ConfigSetCommand extends AskingCommand {
                     this, terminal, LayerPath.split(path).map(LayerPath::layer).orElse(""));
             return EntryChange.quoted(sealing.json().path("sealed").asText());
         }
-        byte[] content = content(1, json);
-        return isString ? EntryChange.quoted(hasArgument ? json : TypedText.decode(content)) : content;
+        return isString ? TypedText.asJson(this, 1, json) : content(1, json);
     }
 }

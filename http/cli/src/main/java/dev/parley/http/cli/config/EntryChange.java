@@ -1,13 +1,15 @@
 package dev.parley.http.cli.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.parley.http.cli.config.release.ChangePlan;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
 import dev.parley.http.cli.shared.client.Endpoint;
-import dev.parley.http.cli.shared.client.SharedJson;
+import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.client.NodeWarnings;
 import dev.parley.http.cli.shared.client.UnsealOption;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.store.data.LayerPath;
@@ -19,53 +21,104 @@ import java.util.function.Supplier;
 
 /** A new value for one path, as {@code set} and {@code rollout start} take it, together with the node's plan for storing it. */
 final class EntryChange {
+    /** One of the concurrent writers wins each round, so this many of them all succeed. */
+    private static final int ATTEMPTS_MAX = 20;
+
     private final AskingCommand command;
+    private final ChangeOptions options;
     private final String path;
     private final byte[] value;
     private final JsonNode json;
     private Optional<ChangePlan> plan = Optional.empty();
 
-    EntryChange(AskingCommand command, String path, byte[] value) {
+    /** The release that changes the stored list, if the path names one of its elements. */
+    private Optional<ObjectNode> listRelease = Optional.empty();
+
+    EntryChange(AskingCommand command, ChangeOptions options, String path, byte[] value) {
         this.command = command;
+        this.options = options;
         this.path = path;
         this.value = value.clone();
-        this.json = SharedJson.read(value);
+        this.json = parse(path, value);
+    }
+
+    /** A missing node unless the text is exactly one JSON value. */
+    private static JsonNode parse(String path, byte[] value) {
+        try {
+            return ChangeOptions.entry(path, value).path("value");
+        } catch (CommandFailure malformed) {
+            return MissingNode.getInstance();
+        }
     }
 
     /**
-     * Has the node plan the change, shows its warnings, and asks a user at a terminal before a secret is lost.
+     * Plans the change and sends it, and does both again if another change has come between the two.
      *
      * @param ifRevision the revision that the entry must have; negative for any
+     * @param send makes the change as it is planned at that moment
      */
-    void plan(UnsealOption unseal, long ifRevision, Consumer<Supplier<String>> confirm) {
-        if (json.isMissingNode() || LayerPath.of(path).isEmpty()) {
+    NodeAnswer make(
+            UnsealOption unseal, long ifRevision, Consumer<Supplier<String>> confirm, Supplier<NodeAnswer> send) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                plan(unseal, ifRevision, confirm);
+                NodeAnswer answer = send.get();
+                NodeWarnings.inBody(answer.json()).forEach(command::warn);
+                return answer;
+            } catch (CommandFailure failure) {
+                if (failure.status() != 412 || ifRevision >= 0 || attempt == ATTEMPTS_MAX) {
+                    throw failure;
+                }
+            }
+        }
+    }
+
+    /** Has the node plan the change, shows its warnings, and asks a user at a terminal before a secret is lost. */
+    private void plan(UnsealOption unseal, long ifRevision, Consumer<Supplier<String>> confirm) {
+        if (json.isMissingNode()
+                || (LayerPath.of(path).isEmpty() && !options.strict().isGiven())) {
             return;
         }
-        ObjectNode intent = Endpoint.JSON.createObjectNode();
-        ObjectNode set = intent.putObject("set").put("path", path).set("value", json);
-        if (ifRevision >= 0) {
-            set.put("if_revision", ifRevision);
-        }
+        listRelease = new StoredList(command, path).releaseWith(json, ifRevision);
+        ObjectNode intent = listRelease.orElseGet(() -> intent(ifRevision));
         plan = ChangePlan.requestIfSupported(url -> unseal.send(url, attempt -> command.post(attempt, intent)));
+        options.strict().check(ChangePlan.jsonOf(plan));
         plan.ifPresent(shown -> {
-            shown.warnings().forEach(warning -> command.note("warning: " + warning));
+            shown.warnings().forEach(command::warn);
             if (shown.isDestructive()) {
                 confirm.accept(() -> shown.text(List.of()) + "\nMake this change?");
             }
         });
     }
 
-    /** Whether other spellings change too, so that the change needs a release of several entries. */
-    boolean hasFollowers() {
+    private ObjectNode intent(long ifRevision) {
+        ObjectNode intent = Endpoint.JSON.createObjectNode();
+        ObjectNode set = intent.putObject("set").put("path", path).set("value", json);
+        if (ifRevision >= 0) {
+            set.put("if_revision", ifRevision);
+        }
+        return intent;
+    }
+
+    /** Whether other entries than the path change, so that the release carries the path's condition in its body. */
+    boolean changesOtherEntries() {
+        return listRelease.isPresent() || hasFollowers();
+    }
+
+    private boolean hasFollowers() {
         return plan.filter(planned -> planned.release().path("changes").size() > 1)
                 .isPresent();
     }
 
     /** @throws CommandFailure if the value is not JSON */
     ObjectNode release() {
-        if (hasFollowers()) {
-            return plan.orElseThrow().release();
-        }
+        ObjectNode release = listRelease
+                .map(ObjectNode::deepCopy)
+                .orElseGet(() -> hasFollowers() ? plan.orElseThrow().release() : releaseOfPath());
+        return options.guard(release, ChangePlan.jsonOf(plan));
+    }
+
+    private ObjectNode releaseOfPath() {
         ObjectNode release = Endpoint.JSON.createObjectNode();
         try {
             release.putArray("changes").add(ChangeOptions.entry(path, value));
@@ -73,6 +126,11 @@ final class EntryChange {
             throw explained(malformed);
         }
         return release;
+    }
+
+    /** What applications get from the change, in a line or two. */
+    List<String> effect() {
+        return plan.map(ChangePlan::briefEffect).orElse(List.of());
     }
 
     /** Gives the response to a release the members that the response to a single entry has. */

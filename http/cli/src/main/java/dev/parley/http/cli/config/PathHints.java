@@ -34,8 +34,4 @@ record PathHints(String layer, String entry, JsonNode entries) {
                 .map(other ->
                         "nothing is stored at " + layer + entry + ", but the entry " + other + " defines that name");
     }
-
-    boolean isOnlyEntry() {
-        return entries.size() == (entries.has(entry) ? 1 : 0);
-    }
 }

@@ -8,6 +8,7 @@ import dev.parley.http.cli.config.release.ChangePlan;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.client.StrictOption;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
@@ -142,9 +143,12 @@ public final class ReviewCommands {
         @Mixin
         Confirmation confirmation = new Confirmation();
 
+        @Mixin
+        StrictOption strict = new StrictOption();
+
         @Override
         public void run() {
-            Optional<ChangePlan> plan = plan(this, id);
+            Optional<ChangePlan> plan = strict.isGiven() ? checkedPlan() : plan(this, id);
             plan.filter(ChangePlan::isDestructive)
                     .ifPresent(shown -> confirmation.require(
                             terminal,
@@ -152,6 +156,17 @@ public final class ReviewCommands {
             NodeAnswer review = post(path(id) + ":approve");
             plan.stream().flatMap(ReviewCommands::warnings).forEach(this::note);
             print(review, ReviewText.status(review.json()));
+        }
+
+        /** A review of nothing but schemas changes no entry, so there is nothing to check. */
+        private Optional<ChangePlan> checkedPlan() {
+            if (get(path(id)).json().path("changes").isEmpty()) {
+                return Optional.empty();
+            }
+            ChangePlan plan =
+                    ChangePlan.request(this, Endpoint.JSON.createObjectNode().put("review", id));
+            strict.check(plan.json());
+            return Optional.of(plan);
         }
     }
 

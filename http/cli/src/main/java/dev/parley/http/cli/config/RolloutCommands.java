@@ -130,13 +130,16 @@ final class RolloutCommands {
         @Override
         public void run() {
             change.isStaged(); // reports malformed stages before standard input is read
-            byte[] value = content(1, json);
-            var entry = new EntryChange(
-                    this, path, isString ? EntryChange.quoted(hasArgument(1) ? json : TypedText.decode(value)) : value);
-            entry.plan(unseal, -1, question -> confirmation.require(terminal, question));
-            ObjectNode body = change.body(entry.release(), comment);
+            var entry =
+                    new EntryChange(this, change, path, isString ? TypedText.asJson(this, 1, json) : content(1, json));
             change.printResult(
-                    this, unseal.send(change.url(), attempt -> change.send(attempt, url -> post(url, body))));
+                    this,
+                    entry.make(unseal, -1, question -> confirmation.require(terminal, question), () -> start(entry)));
+        }
+
+        private NodeAnswer start(EntryChange entry) {
+            ObjectNode body = change.body(entry.release(), comment);
+            return unseal.send(change.url(), attempt -> change.send(attempt, url -> post(url, body)));
         }
     }
 

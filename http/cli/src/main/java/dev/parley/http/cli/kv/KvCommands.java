@@ -6,6 +6,7 @@ import dev.parley.client.failover.NodeResponse;
 import dev.parley.http.cli.lease.LeaseKeeper;
 import dev.parley.http.cli.lease.ServiceRegistration;
 import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.DoubtfulValue;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.output.ColumnListing;
@@ -196,6 +197,7 @@ public final class KvCommands {
             String query = (ttl.isEmpty() ? "" : "?ttl=" + Percent.encode(ttl))
                     + (lease.isEmpty() ? "" : "?lease=" + Percent.encode(lease));
             byte[] body = content(1, value);
+            DoubtfulValue.warning(argument(1, value), body.length == 0).ifPresent(this::warn);
             if (keepAlive) {
                 new ServiceRegistration(endpoint, terminal, key, body, life)
                         .keep(headers, answer -> print(answer, revision(answer)));

@@ -1,7 +1,7 @@
 package dev.parley.http.cli.run;
 
 import dev.parley.http.appconfig.LayerNames;
-import java.util.ArrayList;
+import dev.parley.http.cli.shared.client.MissingLayers;
 import java.util.List;
 import java.util.Set;
 
@@ -15,19 +15,11 @@ final class UnknownNames {
 
     /** @param layers the prefixes of the layers that have entries */
     static List<String> warnings(RunOptions options, Set<String> layers) {
-        List<String> warnings = new ArrayList<>();
-        if (!hasOwnEntries(options, layers)) {
-            warnings.add("the application " + options.application() + " has no entries in " + LayerNames.BASE + " or "
-                    + String.join(" or ", options.profiles()) + "; check the spelling");
-            return warnings;
-        }
-        for (String profile : options.profiles()) {
-            if (!profile.equals(LayerNames.DEFAULT)
-                    && layers.stream().map(LayerNames::profileOf).noneMatch(profile::equals)) {
-                warnings.add("the profile " + profile + " has no entries for " + options.application()
-                        + "; check the spelling");
-            }
-        }
-        return warnings;
+        List<String> profiles = options.profiles().stream()
+                .filter(profile -> !profile.equals(LayerNames.DEFAULT)
+                        && layers.stream().map(LayerNames::profileOf).noneMatch(profile::equals))
+                .toList();
+        return new MissingLayers(!hasOwnEntries(options, layers), profiles)
+                .warnings(options.application(), options.profiles());
     }
 }

@@ -17,6 +17,7 @@ import dev.parley.http.plan.EntryPaths;
 import dev.parley.http.plan.FileValue;
 import dev.parley.http.plan.LayerDiff;
 import dev.parley.http.plan.LayerEditor;
+import dev.parley.http.plan.LayeredComparison;
 import dev.parley.http.plan.ResultChecks;
 import dev.parley.http.plan.SpellingConflicts;
 import dev.parley.http.plan.WantedLayer;
@@ -102,8 +103,9 @@ record ApplyFiles(List<WantedLayer> layers) {
 
     Draft draft(Planning planning) {
         var changes = new ChangeList("Applying the files");
+        LayeredComparison comparison = comparison(planning);
         layers.forEach(layer -> LayerEditor.changesOf(
-                        layer.prefix(), compare(planning, layer).writes())
+                        layer.prefix(), compare(planning, comparison, layer).writes())
                 .forEach(changes::add));
         return new Draft(
                 changes.toList(),
@@ -113,10 +115,18 @@ record ApplyFiles(List<WantedLayer> layers) {
                 new Draft.Origin.Edit());
     }
 
-    private static LayerDiff compare(Planning planning, WantedLayer layer) {
-        planning.caller().require(Planning.toRead(layer.prefix()));
-        LayerDiff diff = layer.compare(
-                Maps.transformValues(planning.layer(layer.prefix()).entries(), JsonReader::stored));
+    private LayeredComparison comparison(Planning planning) {
+        return new LayeredComparison(
+                layers,
+                prefix -> {
+                    planning.caller().require(Planning.toRead(prefix));
+                    return Maps.transformValues(planning.layer(prefix).entries(), JsonReader::stored);
+                },
+                prefix -> planning.caller().may(Planning.toRead(prefix)));
+    }
+
+    private static LayerDiff compare(Planning planning, LayeredComparison comparison, WantedLayer layer) {
+        LayerDiff diff = comparison.compare(layer);
         if (!LayerNames.isLayer(layer.prefix()) && !layer.isVerbatim()) {
             // Below any other prefix, the comparison does not see the names that services get.
             ResultChecks.byLayer(LayerEditor.changesOf(layer.prefix(), diff.writes()))
@@ -136,9 +146,10 @@ record ApplyFiles(List<WantedLayer> layers) {
 
     /** Writes the member {@code layers}, and leaves the lists that every plan has empty. */
     void writeComparison(JsonWriter json, Planning planning) {
+        LayeredComparison comparison = comparison(planning);
         json.name("layers").array();
         for (WantedLayer layer : layers) {
-            LayerDiff diff = compare(planning, layer);
+            LayerDiff diff = compare(planning, comparison, layer);
             json.object().name("prefix").text(layer.prefix()).name("values").array();
             diff.items().forEach(item -> write(json, item));
             json.endArray();

@@ -58,7 +58,8 @@ public final class ApplyCommand extends FilesCommand {
             return;
         }
         dryRun(plan, since, JsonNodeFactory.instance.arrayNode());
-        ObjectNode body = change.body(plan.release(since), comment);
+        check(change.strict());
+        ObjectNode body = change.body(release(plan, since, change), comment);
         publish(body, plan);
         attachSchemas(plan);
     }
@@ -84,10 +85,14 @@ public final class ApplyCommand extends FilesCommand {
             body = change.body(plan.release(since), comment);
             try {
                 dryRun(plan, since, JsonNodeFactory.instance.arrayNode());
+                check(change.strict());
             } catch (CommandFailure failure) {
                 // A dry run knows only the stored schemas. The review checks the values against the new ones.
                 if (!failure.type().equals("rejected")) {
                     throw failure;
+                }
+                if (change.strict().isGiven()) {
+                    throw failure.withAdvice("--strict cannot check values that only the new schemas allow.");
                 }
             }
         }

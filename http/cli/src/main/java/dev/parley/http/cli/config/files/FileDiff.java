@@ -6,25 +6,46 @@ import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.node.config.ConfigException;
 import dev.parley.http.plan.FileValue;
 import dev.parley.http.plan.LayerDiff;
+import dev.parley.http.plan.LayeredComparison;
 import dev.parley.http.plan.PlanRefusal;
+import dev.parley.http.plan.WantedLayer;
+import dev.parley.store.data.LayerPath;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** The files of one layer, and how they differ from its stored values. */
 record FileDiff(FileLayer files, LayerDiff diff) {
+    /** Compares one layer that inherits nothing. */
+    static FileDiff between(FileLayer files, Map<String, JsonNode> stored, boolean prunes) {
+        return between(List.of(files), prefix -> stored, prefix -> false, prunes)
+                .getFirst();
+    }
+
     /**
-     * Runs the node's comparison in this process.
+     * Runs the node's {@linkplain LayeredComparison comparison} in this process.
      *
      * @throws CommandFailure if the files cannot be applied without losing a value that must stay
      * @throws ConfigException if the changes do not fit into one release
      */
-    static FileDiff between(FileLayer files, Map<String, JsonNode> stored, boolean prunes) {
+    static List<FileDiff> between(
+            List<FileLayer> files,
+            Function<String, Map<String, JsonNode>> stored,
+            Predicate<String> mayRead,
+            boolean prunes) {
+        List<WantedLayer> wanted =
+                files.stream().map(layer -> layer.wanted(prunes)).toList();
+        var comparison = new LayeredComparison(wanted, stored, mayRead);
         try {
-            return new FileDiff(files, files.wanted(prunes).compare(stored));
+            return IntStream.range(0, files.size())
+                    .mapToObj(i -> new FileDiff(files.get(i), comparison.compare(wanted.get(i))))
+                    .toList();
         } catch (PlanRefusal refusal) {
             String message = String.valueOf(refusal.getMessage());
             throw refusal.reason() == PlanRefusal.Reason.TOO_LARGE
@@ -52,12 +73,14 @@ record FileDiff(FileLayer files, LayerDiff diff) {
                 .orElseGet(files::origin);
     }
 
-    /** JavaScript and Python take the string "no" for true, and {@code apply} prints no plan that would show the quotes. */
+    /** JavaScript and Python take the string "no" for true. A node warns of a changed type only within layers. */
     void warnOfLostTypes(Consumer<String> warnings) {
         for (LayerDiff.Item item : items()) {
             Optional<JsonNode> typed =
                     item.from().filter(from -> from.isBoolean() || from.isNumber() || from.isArray());
-            if (typed.isPresent() && item.to().filter(FileValue::isUntypedText).isPresent()) {
+            if (typed.isPresent()
+                    && item.to().filter(FileValue::isUntypedText).isPresent()
+                    && LayerPath.of(files.prefix() + item.path()).isEmpty()) {
                 warnings.accept(item.to().orElseThrow().file().name() + ": " + PlanReport.shown(item.path())
                         + " becomes a string, because its text is not a valid value of the stored type, "
                         + typed.get().getNodeType().name().toLowerCase(Locale.ROOT));

@@ -8,12 +8,13 @@ import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.client.OwnPermissions;
+import dev.parley.http.cli.shared.client.StrictOption;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.message.Percent;
 import dev.parley.store.view.ApplicationSchemas;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,15 +25,20 @@ import picocli.CommandLine.ParameterException;
 
 /** What {@code plan} and {@code apply} share: their options, the comparison, and the wording of a node's refusal. */
 abstract class FilesCommand extends AskingCommand {
+    /** Tells a node that the changes come from files, whose indices name whole lists. Older nodes ignore the header. */
+    private static final Map<String, String> HEADERS =
+            Map.of("Content-Type", "application/json", "Parley-Source", "files");
 
     @Mixin
     FileOptions options = new FileOptions();
 
-    private final Set<String> warnings = new LinkedHashSet<>();
     private final List<UnfilledLayer> unfilled = new ArrayList<>();
 
     /** The stored schemas and applications that have no file. */
     private final List<String> orphans = new ArrayList<>();
+
+    /** The command's own warnings for which {@code --strict} refuses the change. */
+    private final List<String> doubts = new ArrayList<>();
 
     private List<String> skipped = List.of();
     private PlanEffect effect = PlanEffect.UNKNOWN;
@@ -66,7 +72,7 @@ abstract class FilesCommand extends AskingCommand {
             }
         }
         List<FileDiff> diffs = new ArrayList<>(compare(files.layers(), stored));
-        diffs.forEach(diff -> diff.warnOfLostTypes(this::warn));
+        diffs.forEach(diff -> diff.warnOfLostTypes(this::warnOfChange));
         boolean hasLayers = options.to.isEmpty() || !files.applications().isEmpty();
         List<String> storedLayers = hasLayers ? storedPrefixes() : List.of();
         if (options.to.isEmpty()) {
@@ -93,9 +99,9 @@ abstract class FilesCommand extends AskingCommand {
     private List<FileDiff> compare(List<FileLayer> layers, StoredEntries stored) {
         Optional<NodeComparison> comparison = NodeComparison.request(this, layers, options.prune);
         revision = revision.or(() -> comparison.map(NodeComparison::revision));
-        return comparison.map(NodeComparison::layers).orElseGet(() -> layers.stream()
-                .map(layer -> FileDiff.between(layer, stored.below(layer.prefix()), options.prune))
-                .toList());
+        return comparison
+                .map(NodeComparison::layers)
+                .orElseGet(() -> FileDiff.between(layers, stored::below, stored::mayRead, options.prune));
     }
 
     /** A schema is never pruned, because another team may have stored it to constrain these files. */
@@ -190,10 +196,20 @@ abstract class FilesCommand extends AskingCommand {
         return usageError(message);
     }
 
-    private void warn(String warning) {
-        if (warnings.add(warning)) {
-            note("warning: " + warning);
-        }
+    /** Warns that the change probably does not do what its author meant. */
+    private void warnOfChange(String warning) {
+        doubts.add(warning);
+        warn(warning);
+    }
+
+    /** Refuses the change if the option is given and the last dry run leaves a doubt. */
+    final void check(StrictOption strict) {
+        strict.check(effect.plan(), doubts);
+    }
+
+    /** The release that depends on the state which the last dry run has checked, if the options ask for that. */
+    final ObjectNode release(FilePlan plan, long since, ChangeOptions change) {
+        return change.guard(plan.release(since), effect.plan());
     }
 
     /**
@@ -249,14 +265,14 @@ abstract class FilesCommand extends AskingCommand {
         skipped.forEach(json.putArray("skipped")::add);
         Stream.concat(unfilled.stream().map(UnfilledLayer::prefix), orphans.stream())
                 .forEach(json.putArray("unfilled")::add);
-        warnings.forEach(json.putArray("warnings")::add);
+        givenWarnings().forEach(json.putArray("warnings")::add);
         return json;
     }
 
     /** Sends a release or roll-out, and rewords a refusal in terms of the files. */
     final NodeAnswer send(String url, ObjectNode body, FilePlan plan) {
         try {
-            return post(url, body);
+            return ask("POST", url, body.toString().getBytes(StandardCharsets.UTF_8), HEADERS);
         } catch (CommandFailure failure) {
             throw Refusals.explained(failure, plan);
         }

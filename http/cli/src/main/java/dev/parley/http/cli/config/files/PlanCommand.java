@@ -2,6 +2,7 @@ package dev.parley.http.cli.config.files;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.parley.http.cli.shared.client.Stages;
+import dev.parley.http.cli.shared.client.StrictOption;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.OneLine;
@@ -9,6 +10,7 @@ import dev.parley.http.cli.shared.terminal.VerdictCommand;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code parley config plan}. It needs only the permission to read, so a pull request can run it without a write token. */
@@ -27,6 +29,9 @@ public final class PlanCommand extends FilesCommand implements VerdictCommand {
             description = "Plan a roll-out with this stage, as apply takes it, and name the targets for which no"
                     + " instance can try the change. Repeat the flag for each stage.")
     List<String> stages = new ArrayList<>();
+
+    @Mixin
+    StrictOption strict = new StrictOption();
 
     @Override
     public String question() {
@@ -51,6 +56,9 @@ public final class PlanCommand extends FilesCommand implements VerdictCommand {
         }
 
         noteObstacles();
+        if (plan.hasChanges()) {
+            check(strict);
+        }
         if (failOnDifference && (plan.hasChanges() || !plan.prefixSchemas().isEmpty() || lacksLayers())) {
             throw new CommandFailure(ExitCode.FAILED, "the files differ from the stored configuration");
         }

@@ -8,6 +8,7 @@ import dev.parley.http.appconfig.ConfigVariables;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.LineForms;
 import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.client.NodeWarnings;
 import dev.parley.http.cli.shared.client.Targets;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.plan.FileValue;
@@ -30,9 +31,9 @@ import java.util.stream.Stream;
  *
  * @param json missing if nothing changes, or if the node runs a former release
  * @param targets empty unless the change is to be rolled out
- * @param planWarnings the warnings about the change as a whole
+ * @param plan the node's whole response
  */
-public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets targets, JsonNode planWarnings) {
+public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets targets, JsonNode plan) {
     public static final PlanEffect UNKNOWN =
             new PlanEffect(MissingNode.getInstance(), List.of(), Targets.NONE, MissingNode.getInstance());
 
@@ -65,7 +66,7 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
 
     /** @param plan a node's plan or dry run */
     public static PlanEffect of(JsonNode plan) {
-        return new PlanEffect(plan.path("effect"), Obstacle.allOf(plan), Targets.of(plan), plan.path("warnings"));
+        return new PlanEffect(plan.path("effect"), Obstacle.allOf(plan), Targets.of(plan), plan);
     }
 
     /** Whether the request for a plan failed because the node runs an older version. */
@@ -75,7 +76,7 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
 
     /** Whether the change empties a layer, deletes a secret or locks users out, which a user at a terminal must confirm. */
     public boolean isDestructive() {
-        return planWarnings
+        return plan.path("warnings")
                 .valueStream()
                 .anyMatch(warning -> LOSSES.contains(warning.path("type").asText()));
     }
@@ -86,10 +87,10 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
 
     /** The same effect for a change that reaches all instances at once, and therefore has no canaries. */
     public PlanEffect withoutTargets() {
-        return new PlanEffect(json, obstacles, Targets.NONE, planWarnings);
+        return new PlanEffect(json, obstacles, Targets.NONE, plan);
     }
 
-    public void addTo(ObjectNode plan) {
+    public void addTo(ObjectNode report) {
         if (json.isObject()) {
             ObjectNode effect = json.deepCopy();
             effect.path("affected").forEach(affected -> {
@@ -98,11 +99,11 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
                             .forEach(i -> values.set(i, valuePair(values.get(i)).masked()));
                 }
             });
-            plan.set("effect", effect);
+            report.set("effect", effect);
         }
-        obstacles.forEach(obstacle -> obstacle.addTo(plan));
+        obstacles.forEach(obstacle -> obstacle.addTo(report));
         if (targets.json().isObject()) {
-            plan.set("targets", targets.json());
+            report.set("targets", targets.json());
         }
     }
 
@@ -195,8 +196,7 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
     /** Each warning once, even if it concerns many profiles. */
     public List<String> warnings() {
         Set<String> problems = new HashSet<>();
-        Set<String> warnings = new LinkedHashSet<>();
-        planWarnings.forEach(warning -> warnings.add(warning.path("message").asText()));
+        Set<String> warnings = new LinkedHashSet<>(NodeWarnings.inBody(plan));
         if (json.path("instances_unknown").asBoolean()) {
             warnings.add(
                     "a node did not list its instances, so the effect may lack combinations of profiles that they read");
@@ -212,15 +212,11 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
             }
             affected.path("warnings").forEach(warning -> warnings.add(warning.asText()));
         }
-        return warnings.stream().map(PlanEffect::printable).toList();
+        return warnings.stream().map(NodeWarnings::printable).toList();
     }
 
     static String undeliverable(String application, String profile, String problem) {
         return application + ", profile " + profile + ", cannot be delivered as variables: " + problem;
-    }
-
-    static String printable(String warning) {
-        return warning.replaceAll("\\p{Cc}", "?");
     }
 
     /** Names the new variables of env files that a program does not always get under the same name. */

@@ -47,10 +47,14 @@ final class StoredEntries {
         return sorted;
     }
 
+    boolean mayRead(String prefix) {
+        return all.get().isPresent() || mayRead.test(prefix);
+    }
+
     /** Whether the entry exists and the user may read it. */
     boolean isVisible(String path) {
         try {
-            return (all.get().isPresent() || mayRead.test(path)) && below(path).containsKey("");
+            return mayRead(path) && below(path).containsKey("");
         } catch (CommandFailure failure) {
             if (failure.status() == 403) {
                 return false;

@@ -2,6 +2,7 @@ package dev.parley.http.cli.config.release;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.config.files.PlanEffect;
 import dev.parley.http.cli.config.files.PlanReport;
@@ -51,6 +52,11 @@ public record ChangePlan(JsonNode json, PlanEffect effect) {
                         "this node runs an older version of Parley, which cannot plan the change; use an upgraded node, or the command line of that version; nothing was changed"));
     }
 
+    /** Missing if the node is too old to plan changes. */
+    public static JsonNode jsonOf(Optional<ChangePlan> plan) {
+        return plan.map(ChangePlan::json).orElseGet(MissingNode::getInstance);
+    }
+
     ChangePlan withoutTargets() {
         return new ChangePlan(json, effect.withoutTargets());
     }
@@ -95,6 +101,11 @@ public record ChangePlan(JsonNode json, PlanEffect effect) {
     /** What each affected application gets before and after the change. */
     public List<String> effectLines() {
         return effect.lines();
+    }
+
+    /** The effect in a line or two. */
+    public List<String> briefEffect() {
+        return BriefEffect.lines(effect.json());
     }
 
     List<RolloutInRange> rollouts() {

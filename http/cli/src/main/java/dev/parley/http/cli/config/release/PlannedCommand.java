@@ -11,10 +11,8 @@ import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.Confirmation;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FreeText;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -37,14 +35,6 @@ public abstract class PlannedCommand extends AskingCommand {
 
     @Mixin
     protected ChangeOptions change = new ChangeOptions();
-
-    private final Set<String> warnings = new LinkedHashSet<>();
-
-    protected final void warn(String warning) {
-        if (warnings.add(warning)) {
-            note("warning: " + warning);
-        }
-    }
 
     /** @param kind of the change, such as {@code undo} */
     protected final ChangePlan plan(String kind, ObjectNode intent) {
@@ -74,6 +64,11 @@ public abstract class PlannedCommand extends AskingCommand {
         if (onlyPlans) {
             terminal.out().println(form.isJson() ? withWarnings(plan.json(steps)) : plan.text(steps));
             obstacles.forEach(obstacle -> note(obstacle.sentence()));
+        }
+        if (!plan.isEmpty()) {
+            change.strict().check(plan.json());
+        }
+        if (onlyPlans) {
             return false;
         }
         if (!obstacles.isEmpty()) {
@@ -106,7 +101,8 @@ public abstract class PlannedCommand extends AskingCommand {
             printUnchanged(plan.revision());
             return;
         }
-        ObjectNode body = change.body(release, comment.isEmpty() ? plan.defaultComment() : comment);
+        ObjectNode body =
+                change.body(change.guard(release, plan.json()), comment.isEmpty() ? plan.defaultComment() : comment);
         ObjectNode result =
                 (ObjectNode) change.send(change.url(), url -> send(url, body)).json();
         print(withWarnings(result), change.result(result));
@@ -133,7 +129,7 @@ public abstract class PlannedCommand extends AskingCommand {
     }
 
     final ObjectNode withWarnings(ObjectNode json) {
-        warnings.forEach(json.putArray("warnings")::add);
+        givenWarnings().forEach(json.putArray("warnings")::add);
         return json;
     }
 

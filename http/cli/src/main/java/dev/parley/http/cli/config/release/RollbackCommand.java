@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.config.files.PlanEffect;
 import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.StrictOption;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.message.Percent;
@@ -139,6 +140,7 @@ public final class RollbackCommand extends RevertingCommand {
         try {
             plan = planIfSupported("rollback", rollback);
             if (plan.isEmpty()) {
+                change.strict().check(ChangePlan.jsonOf(plan));
                 body.remove(ABORT_ROLLOUTS);
                 warn(
                         "this node runs an older version of Parley, whose rollbacks abort nothing; check parley config rollout list");
@@ -146,6 +148,9 @@ public final class RollbackCommand extends RevertingCommand {
         } catch (CommandFailure failure) {
             if (failure.status() != 403) {
                 throw failure;
+            }
+            if (change.strict().isGiven()) {
+                throw StrictOption.forbidden();
             }
         }
         // A rollback that the node will refuse must not abort anything on the way.

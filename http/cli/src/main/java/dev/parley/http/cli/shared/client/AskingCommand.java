@@ -11,8 +11,11 @@ import dev.parley.http.cli.shared.output.WaitNotice;
 import dev.parley.http.cli.shared.terminal.StreamKind;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -25,6 +28,8 @@ public abstract class AskingCommand extends PrintingCommand {
 
     @Mixin
     protected final Endpoint endpoint = new Endpoint();
+
+    private final Set<String> warnings = new LinkedHashSet<>();
 
     /** @param path encoded already; @throws CommandFailure as {@link Endpoint#ask} */
     public final NodeAnswer get(String path) {
@@ -54,6 +59,11 @@ public abstract class AskingCommand extends PrintingCommand {
     /** Sends a PUT with a JSON body. The path must be encoded already. */
     public NodeAnswer put(String path, JsonNode body) {
         return ask("PUT", path, body.toString().getBytes(StandardCharsets.UTF_8), JSON);
+    }
+
+    /** Empty unless the positional argument was given. */
+    public final Optional<String> argument(int position, String argument) {
+        return hasArgument(position) ? Optional.of(argument) : Optional.empty();
     }
 
     /** The argument when there was one, if only an empty one; else what comes from standard input. */
@@ -111,6 +121,18 @@ public abstract class AskingCommand extends PrintingCommand {
         if (!form.isJson()) {
             terminal.err().println(line);
         }
+    }
+
+    /** Prints a warning once, however often the command comes across it. */
+    public final void warn(String warning) {
+        if (warnings.add(warning)) {
+            note("warning: " + warning);
+        }
+    }
+
+    /** The warnings so far, for a result in JSON. */
+    protected final List<String> givenWarnings() {
+        return List.copyOf(warnings);
     }
 
     protected final void requireCount(String flag, long count) {

@@ -33,6 +33,9 @@ public final class ChangeOptions {
     @Mixin
     private EmergencyOption emergency = new EmergencyOption();
 
+    @Mixin
+    private StrictOption strict = new StrictOption();
+
     private final boolean isAlwaysStaged;
 
     public ChangeOptions() {
@@ -68,6 +71,18 @@ public final class ChangeOptions {
     /** For requests that can be neither reviewed nor rolled out. */
     public EmergencyOption emergency() {
         return emergency;
+    }
+
+    public StrictOption strict() {
+        return strict;
+    }
+
+    /**
+     * With {@code --strict}, makes a release or roll-out depend on the state that its plan has checked. A review may wait for days, so it is
+     * checked again when it is approved.
+     */
+    public ObjectNode guard(ObjectNode release, JsonNode plan) {
+        return isReview ? release : strict.guard(release, plan);
     }
 
     /** Whether the user asked for a roll-out. A review can also become one through a protection's default stages. */

@@ -1,0 +1,128 @@
+package dev.parley.http.cli.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.appconfig.ConfigLayer;
+import dev.parley.http.cli.config.files.PlanReport;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.ChangeOptions;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.client.OwnPermissions;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.message.Percent;
+import dev.parley.http.message.ProblemType;
+import dev.parley.http.plan.EntryPaths;
+import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.LayerPath;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reads the list in which a path names an element, and makes the release for a {@link ListElementEdit}. */
+final class StoredList {
+    private final AskingCommand command;
+    private final String path;
+    private final OwnPermissions permissions;
+
+    StoredList(AskingCommand command, String path) {
+        this.command = command;
+        this.path = path;
+        this.permissions = new OwnPermissions(command);
+    }
+
+    /**
+     * The release is refused if the list changes after this read, so that no concurrent change is lost.
+     *
+     * @param ifRevision if positive, the revision that the list's entry must have
+     * @return empty if the path is to be stored as an entry of its own
+     */
+    Optional<ObjectNode> releaseWith(JsonNode element, long ifRevision) {
+        return LayerPath.of(path)
+                .filter(parts -> EntryPaths.isListElement(parts.entry()))
+                .flatMap(parts -> releaseWith(parts, element, ifRevision));
+    }
+
+    private Optional<ObjectNode> releaseWith(LayerPath parts, JsonNode element, long ifRevision) {
+        if (!permissions.include("read config " + parts.layer() + "*")) {
+            // The node cannot warn either, because its warning would reveal what the layer holds.
+            command.warn("you may not read " + parts.layer() + ", so " + PlanReport.shown(parts.entry())
+                    + " is stored as an entry of its own, which hides a list that is stored as a whole");
+            return Optional.empty();
+        }
+        NodeAnswer layer;
+        try {
+            layer = command.get("/v1/config?relative=true&prefix=" + Percent.encode(parts.layer()));
+        } catch (CommandFailure failure) {
+            if (failure.status() == 422) {
+                return Optional.empty(); // The layer is too large for one response, and so for every application.
+            }
+            throw failure;
+        }
+        Map<String, Bytes> entries = new LinkedHashMap<>();
+        layer.json().forEachEntry((entry, value) -> entries.put(entry, Bytes.utf8(value.toString())));
+        List<ConfigChange> changes =
+                ListElementEdit.changes(new ConfigLayer(parts.layer(), entries), parts.entry(), element);
+        if (changes.isEmpty()) {
+            return Optional.empty();
+        }
+        String list = changes.getFirst().path().toString();
+        if (!mayWrite(list)) {
+            return Optional.empty();
+        }
+        if (ifRevision > 0) {
+            requireRevision(list, layer.revision(), ifRevision);
+        }
+        return Optional.of(release(changes, changes.size() == 1 ? list : parts.layer(), layer.revision()));
+    }
+
+    private boolean mayWrite(String entry) {
+        try {
+            return permissions.include("write config " + entry);
+        } catch (CommandFailure failure) {
+            if (failure.status() == 400) {
+                return true; // No permission can spell this path, so the release must find out.
+            }
+            throw failure;
+        }
+    }
+
+    private void requireRevision(String list, long readAt, long expected) {
+        String actual = command.get("/v1/config/" + Percent.encode(list) + "?revision=" + readAt)
+                .header("ETag")
+                .orElse("")
+                .replaceAll("[^0-9]", "");
+        if (!actual.equals(Long.toString(expected))) {
+            String message = "the list " + list + " was last modified at revision " + actual + "; nothing was changed";
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    message,
+                    Endpoint.JSON
+                            .createObjectNode()
+                            .put("type", ProblemType.URN + ProblemType.PRECONDITION_FAILED.typeName())
+                            .put("title", message)
+                            .put("status", 412));
+        }
+    }
+
+    private static ObjectNode release(List<ConfigChange> changes, String guarded, long revision) {
+        ObjectNode release = Endpoint.JSON.createObjectNode();
+        ArrayNode items = release.putArray("changes");
+        for (ConfigChange change : changes) {
+            String entry = change.path().toString();
+            change.json()
+                    .ifPresentOrElse(
+                            value -> items.add(ChangeOptions.entry(entry, value.unsafeArray())),
+                            () -> items.addObject().put("path", entry).put("delete", true));
+        }
+        release.putObject("unchanged")
+                .put("since", revision)
+                .putArray("prefixes")
+                .add(guarded);
+        return release;
+    }
+}

@@ -1,0 +1,89 @@
+package dev.parley.http.cli.shared.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.plan.PlanWarning;
+import java.util.List;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+
+/** The option {@code --strict}, which refuses a change that probably does not do what its author meant. */
+public final class StrictOption {
+    @Option(
+            names = "--strict",
+            description = "Change nothing if the change would drop values, change a type, miss its application or be"
+                    + " misread by Spring, or if that cannot be checked.")
+    private boolean isGiven;
+
+    public boolean isGiven() {
+        return isGiven;
+    }
+
+    /** As {@link #check(JsonNode, List)}, for a command without warnings of its own. */
+    public void check(JsonNode plan) {
+        check(plan, List.of());
+    }
+
+    /**
+     * @param plan a node's plan or dry run of the change; missing if the node is too old for that
+     * @param ownDoubts the command's own warnings that also refuse the change
+     * @throws CommandFailure if the option refuses the change
+     */
+    public void check(JsonNode plan, List<String> ownDoubts) {
+        if (!isGiven) {
+            return;
+        }
+        Stream<JsonNode> ofNode = plan.path("warnings")
+                .valueStream()
+                .filter(warning -> PlanWarning.Type.isDoubt(warning.path("type").asText()));
+        List<String> doubts = Stream.concat(ofNode.map(NodeWarnings::message), ownDoubts.stream())
+                .distinct()
+                .toList();
+        if (!doubts.isEmpty()) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "--strict refuses the change; nothing was changed\n  " + String.join("\n  ", doubts));
+        }
+        JsonNode checked = plan.path("checked");
+        if (checked.isMissingNode()) {
+            throw unchecked(ExitCode.UNAVAILABLE, "this node runs an older version of Parley");
+        }
+        if (!checked.path("complete").asBoolean()) {
+            throw checked.path("reason").asText().equals("permission")
+                    ? forbidden()
+                    : unchecked(ExitCode.FAILED, "the check exceeds the node's limits");
+        }
+    }
+
+    /** The refusal of a change that the user may make, but may not examine. */
+    public static CommandFailure forbidden() {
+        return unchecked(
+                ExitCode.FAILED, "you lack the permission \"read config\" on a layer that the change concerns");
+    }
+
+    private static CommandFailure unchecked(int exitCode, String cause) {
+        return new CommandFailure(
+                exitCode, "--strict cannot check the change, because " + cause + "; nothing was changed");
+    }
+
+    /** Adds the condition that nothing on which the plan's check relied has changed since. */
+    ObjectNode guard(ObjectNode release, JsonNode plan) {
+        JsonNode checked = plan.at("/checked/prefixes");
+        if (!isGiven || checked.isEmpty() || release.isEmpty()) {
+            return release;
+        }
+        JsonNode own = release.path("unchanged");
+        long planned = plan.path("revision").asLong();
+        List<String> prefixes = Stream.concat(own.path("prefixes").valueStream(), checked.valueStream())
+                .map(JsonNode::asText)
+                .distinct()
+                .toList();
+        ObjectNode unchanged = release.putObject("unchanged")
+                .put("since", Math.min(planned, own.path("since").asLong(planned)));
+        LayerNames.covering(prefixes).forEach(unchanged.putArray("prefixes")::add);
+        return release;
+    }
+}

@@ -1,0 +1,200 @@
+package dev.parley.http.cli.config;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.IntNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.parley.http.appconfig.LineForms;
+import dev.parley.http.appconfig.Scalar;
+import dev.parley.http.cli.fixture.CommandRun;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.server.TestServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Over random layers, a command gives a service exactly the intended change and stays quiet, or it warns. */
+@Tag("slow")
+final class RandomChangeTest {
+    private static final int SEEDS = 25;
+    private static final List<String> LAYERS = List.of("application/_base/", "shop/_base/", "shop/prod/");
+
+    enum Way {
+        SET,
+        STRICT_SET,
+        ROLLOUT,
+        PROMOTE,
+        YAML,
+        PROPERTIES,
+        ENV
+    }
+
+    @TempDir
+    Path directory;
+
+    private final TestServer server = TestServer.start();
+
+    @AfterEach
+    void stop() {
+        server.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aChangeHasItsIntendedEffectOrAWarning(Way way) throws IOException {
+        server.node().useNewestFormat();
+        int exact = 0;
+        for (int seed = 0; seed < SEEDS; seed++) {
+            var random = new Random(new Random(seed * 31L + way.ordinal()).nextLong());
+            String layers = storeLayers(random);
+            Map<String, JsonNode> before = served();
+            // A file or a promotion that has one element names a whole list.
+            boolean setsElements = List.of(Way.SET, Way.STRICT_SET, Way.ROLLOUT).contains(way);
+            List<String> names = before.keySet().stream()
+                    .filter(name -> setsElements || !name.contains("["))
+                    .toList();
+            String name = names.get(random.nextInt(names.size()));
+            JsonNode former = before.get(name);
+            JsonNode value = former.isBoolean()
+                    ? BooleanNode.valueOf(!former.asBoolean())
+                    : former.isNumber() ? IntNode.valueOf(-1) : TextNode.valueOf("new");
+            Map<String, JsonNode> intended = new TreeMap<>(before);
+            intended.put(name, value);
+
+            String line = command(way, random, name, value);
+            CommandRun run = run(line);
+            boolean isMade = run.exitCode() == 0;
+            if (way == Way.ROLLOUT && isMade) {
+                run("config rollout finish " + run.output().strip()).output();
+            }
+
+            Map<String, String> after = asProgramsSee(served());
+            String context = "seed " + seed + ": " + layers + "\n" + line + "\n" + run.errors() + after;
+            boolean isWarned = run.errors().lines().anyMatch(RandomChangeTest::isDoubt);
+            if (!isMade) {
+                assertTrue(way == Way.STRICT_SET && run.errors().contains("--strict refuses"), context);
+                assertEquals(asProgramsSee(before), after, context);
+            } else if (after.equals(asProgramsSee(intended))) {
+                assertTrue(!isWarned, context);
+                exact++;
+            } else {
+                assertTrue(isWarned && way != Way.STRICT_SET, context);
+            }
+        }
+        assertTrue(exact >= SEEDS / 4, "only " + exact + " changes had their intended effect");
+    }
+
+    /** Other spellings and the instances of a roll-out have warnings of their own. */
+    private static boolean isDoubt(String line) {
+        return line.startsWith("warning: ")
+                && !line.matches(
+                        ".*(also applies to|as an environment variable|untried targets|promotion deletes nothing).*");
+    }
+
+    private CommandRun run(String line) {
+        return new CommandRun(server.port(), line, new byte[0]);
+    }
+
+    private String command(Way way, Random random, String name, JsonNode value) throws IOException {
+        List<String> prefixes = List.of("/shop/prod/", "shop//", "shop/prod//");
+        String entry = (random.nextInt(5) == 0 ? prefixes.get(random.nextInt(prefixes.size())) : "shop/prod/") + name
+                + " " + value;
+        return switch (way) {
+            case SET -> "config set " + entry;
+            case STRICT_SET -> "config set --strict " + entry;
+            case ROLLOUT -> "config rollout start --stage 1:1h " + entry;
+            case PROMOTE -> {
+                run("config set shop/staging/" + name + " " + value).output();
+                yield "config promote shop --from staging --to prod " + name;
+            }
+            case YAML -> apply("a.yml", name.replace(".", ":\n  ") + ": " + value);
+            case PROPERTIES -> apply("a.properties", name + "=" + value.asText());
+            case ENV -> apply("a.env", LineForms.variableName(name) + "=" + value.asText());
+        };
+    }
+
+    private String apply(String file, String text) throws IOException {
+        return "config apply " + Files.writeString(directory.resolve(file), text) + " --to shop/prod/";
+    }
+
+    /** Replaces the whole configuration, and returns the new entries. */
+    private String storeLayers(Random random) {
+        ObjectNode entries = Endpoint.JSON.createObjectNode();
+        for (String layer : LAYERS) {
+            entries.put(layer + "label", layer);
+            ObjectNode db = Endpoint.JSON.createObjectNode();
+            if (random.nextBoolean()) {
+                db.put("pool", random.nextInt(100));
+            }
+            if (random.nextInt(3) > 0) {
+                db.put("ssl", random.nextBoolean());
+            }
+            if (random.nextBoolean()) {
+                db.putArray("hosts").add("a").add("b").add("c" + random.nextInt(100));
+            }
+            int spelling = random.nextInt(3);
+            if (spelling == 0 && !db.isEmpty()) {
+                entries.set(layer + "db", db);
+            } else {
+                db.forEachEntry((key, value) -> entries.set(layer + (spelling == 1 ? "db." : "db/") + key, value));
+            }
+            ArrayNode sources = Endpoint.JSON.createArrayNode();
+            sources.addObject().put("url", "u" + random.nextInt(100)).put("open", true);
+            sources.addObject().put("url", "v" + random.nextInt(100));
+            switch (random.nextInt(3)) {
+                case 0 -> entries.set(layer + "sources", sources);
+                case 1 -> Scalar.allIn("sources", sources).forEach(one -> entries.set(layer + one.name(), one.value()));
+                default -> {}
+            }
+        }
+        ObjectNode release = Endpoint.JSON.createObjectNode();
+        ArrayNode changes = release.putArray("changes");
+        server.get("/v1/config").json().forEachEntry((path, value) -> changes.addObject()
+                .put("path", path)
+                .put("delete", true));
+        if (!changes.isEmpty()) {
+            assertEquals(
+                    200, server.post("/v1/config-releases", release.toString()).status());
+        }
+        changes.removeAll();
+        entries.forEachEntry(
+                (path, value) -> changes.addObject().put("path", path).set("value", value));
+        assertEquals(200, server.post("/v1/config-releases", release.toString()).status());
+        return entries.toString();
+    }
+
+    private Map<String, JsonNode> served() {
+        List<Scalar> scalars = new ArrayList<>();
+        server.get("/v1/config-apps/shop?profiles=prod")
+                .json()
+                .forEachEntry((name, value) -> scalars.addAll(Scalar.allIn(name, value)));
+        Map<String, JsonNode> values = new TreeMap<>();
+        scalars.forEach(scalar -> values.put(scalar.name(), scalar.value()));
+        return values;
+    }
+
+    /** A variable overrides its other spelling. A number may arrive as text, but the text of a boolean is always true. */
+    private static Map<String, String> asProgramsSee(Map<String, JsonNode> values) {
+        Map<String, String> variables = new TreeMap<>();
+        values.forEach((name, own) -> {
+            JsonNode value = values.getOrDefault(LineForms.variableName(name), own);
+            variables.put(LineForms.variableName(name), value.isBoolean() ? "boolean " + value : value.asText());
+        });
+        return variables;
+    }
+}
