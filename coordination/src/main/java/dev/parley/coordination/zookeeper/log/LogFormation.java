@@ -318,8 +318,20 @@ public final class LogFormation {
             if (connection.isExternal()) {
                 checkServer(zooKeeper);
                 DerivedPassword.fallBackIfNeeded(connection);
+                if (isBeingDropped(zooKeeper)) {
+                    throw UnmetRequirement.finishedDrop(connection.path(""));
+                }
             }
             return zooKeeper;
+        }
+
+        private boolean isBeingDropped(ZooKeeper zooKeeper) throws KeeperException, InterruptedException {
+            try {
+                return inUse(zooKeeper, new Stat()).equals(Optional.of(LogRemoval.DROPPED));
+            } catch (KeeperException.NoAuthException closed) {
+                // The next step fails too, and explains the missing permission.
+                return false;
+            }
         }
     }
 

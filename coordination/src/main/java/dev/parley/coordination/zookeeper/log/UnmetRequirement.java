@@ -2,7 +2,7 @@ package dev.parley.coordination.zookeeper.log;
 
 import org.apache.zookeeper.KeeperException;
 
-/** An external ensemble refused something that only its administrators can grant. The message tells the operator what to ask for. */
+/** An external ensemble cannot be used until a person acts. The message tells the operator what to do or to ask for. */
 final class UnmetRequirement extends KeeperException {
     private static final long serialVersionUID = 1;
 
@@ -18,6 +18,12 @@ final class UnmetRequirement extends KeeperException {
                 Code.NOAUTH,
                 "this node has no permission to create " + path + "; add a path that was prepared for this cluster to"
                         + " zookeeper.connect, or check the secret if the servers belong to another cluster");
+    }
+
+    static UnmetRequirement finishedDrop(String path) {
+        return new UnmetRequirement(
+                Code.NOTEMPTY,
+                "parley drop-log is deleting " + path + "; if that command was interrupted, run it again");
     }
 
     static UnmetRequirement version() {
