@@ -70,12 +70,16 @@ final class OutputFiles {
         }
     }
 
+    /** A node accepts a data directory that holds other files, so a directory with more than output may be somebody else's. */
     private static void delete(Path directory) {
-        try (Stream<Path> files = Files.list(directory)) {
-            for (Path file : files.toList()) {
-                Files.delete(file);
+        try (Stream<Path> found = Files.list(directory)) {
+            List<Path> files = found.toList();
+            if (files.stream().allMatch(OutputFiles::isOutput)) {
+                for (Path file : files) {
+                    Files.delete(file);
+                }
+                Files.delete(directory);
             }
-            Files.delete(directory);
         } catch (IOException failure) {
             LOG.atWarn().setCause(failure).log("could not delete old process output");
         }
@@ -158,6 +162,10 @@ final class OutputFiles {
         return directory.resolve(String.format("%019d%s", number, SUFFIX));
     }
 
+    private static boolean isOutput(Path file) {
+        return file.getFileName().toString().matches("\\d{19}\\.log");
+    }
+
     private static long firstNumber(Path file) {
         String name = file.getFileName().toString();
         return Long.parseLong(name.substring(0, name.length() - SUFFIX.length()));
@@ -176,9 +184,7 @@ final class OutputFiles {
             return List.of();
         }
         try (Stream<Path> found = Files.list(directory)) {
-            return found.filter(file -> file.getFileName().toString().matches("\\d{19}\\.log"))
-                    .sorted()
-                    .toList();
+            return found.filter(OutputFiles::isOutput).sorted().toList();
         } catch (IOException | UncheckedIOException unreadable) {
             LOG.atWarn().setCause(unreadable).log("could not read process output");
             return List.of();

@@ -248,4 +248,14 @@ class OutputsTest {
         OutputFiles.deleteAllBut(directory, Optional::empty);
         assertTrue(Files.exists(directory.resolve(OutputFiles.fileName("Kept.1"))));
     }
+
+    @Test
+    void aDirectoryWithOtherFilesIsNotOutput() throws IOException {
+        Path notes = Files.createFile(
+                Files.createDirectories(directory.resolve("onboarding")).resolve("notes.txt"));
+
+        OutputFiles.deleteAllBut(directory, () -> Optional.of(Set.of()));
+
+        assertTrue(Files.exists(notes));
+    }
 }

@@ -9,6 +9,7 @@ import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FileFailure;
 import dev.parley.http.cli.shared.terminal.KeyFile;
+import dev.parley.http.cli.shared.terminal.PendingFile;
 import dev.parley.http.message.Durations;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartFailure;
@@ -17,8 +18,6 @@ import dev.parley.store.backup.ArchiveKey;
 import dev.parley.store.backup.continuous.BackupRefusal;
 import dev.parley.store.backup.continuous.BackupWriter;
 import dev.parley.store.chat.ChatExtent;
-import dev.parley.store.storage.DurableDirectories;
-import dev.parley.store.storage.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -115,27 +114,20 @@ public final class BackupCommand extends AskingCommand {
     }
 
     private void backUp(Path out) {
-        if (Files.exists(out)) {
-            throw new CommandFailure(ExitCode.FAILED, out + " already exists; nothing was written");
-        }
-        FileFailure.requireDirectoryFor(out);
+        PendingFile.requireNew(out);
         Optional<ArchiveKey> key = key();
-        Path partial = out.resolveSibling(out.getFileName() + ".partial");
-        try (var progress = new ProgressLine(terminal)) {
-            PrivateFiles.create(partial);
+        try (var progress = new ProgressLine(terminal);
+                var pending = PendingFile.create(out)) {
+            Path partial = pending.path();
             progress.bytes("copying", 0, ProgressLine.sizeOf(partial));
-            try {
-                var archive = new ArchiveFile(partial, key);
-                var headers = BackupDownload.fetch(
-                        endpoint, terminal, "/v1/backup" + (stale ? "?consistency=stale" : ""), archive);
-                progress.reading("verifying", Files.size(partial));
-                ChatExtent chat = BackupDownload.complete(archive).chat();
-                DurableDirectories.rename(partial, out);
-                progress.end();
-                tell(headers.firstValue("Parley-Revision").orElse("0"), chat, out);
-            } finally {
-                Files.deleteIfExists(partial);
-            }
+            var archive = new ArchiveFile(partial, key);
+            var headers = BackupDownload.fetch(
+                    endpoint, terminal, "/v1/backup" + (stale ? "?consistency=stale" : ""), archive);
+            progress.reading("verifying", Files.size(partial));
+            ChatExtent chat = BackupDownload.complete(archive).chat();
+            pending.publish();
+            progress.end();
+            tell(headers.firstValue("Parley-Revision").orElse("0"), chat, out);
         } catch (IOException failure) {
             throw FileFailure.ofWrite(out, failure);
         }

@@ -65,6 +65,7 @@ final class ClusterFolder {
 
     /** @throws CertFailure when the folder cannot be read or written */
     void write(ClusterPlan cluster, List<NodePlace> nodes, List<String> sharedHosts) {
+        requireNoForeignCertificates(nodes);
         try {
             Authorities authorities = authorities();
             String secret = kept(root.resolve("secret"), () -> NodeIdentity.newSecret(new SecureRandom()) + "\n");
@@ -79,6 +80,23 @@ final class ClusterFolder {
         } catch (IOException | UncheckedIOException failure) {
             throw unwritable(failure);
         }
+    }
+
+    /** Renewal replaces certificates and their keys, so a folder that no earlier call has written must not have any. */
+    private void requireNoForeignCertificates(List<NodePlace> nodes) {
+        if (Files.exists(root.resolve("authorities")) || Files.exists(root.resolve("secret"))) {
+            return;
+        }
+        Stream<Path> ofNodes = nodes.stream().flatMap(node -> Stream.of(
+                        NodeCertificates.SELF_FILE, NodeCertificates.NODES_FILE, NodeCertificates.CLIENTS_FILE)
+                .map(root.resolve(node.name()).resolve("tls")::resolve));
+        Stream.concat(Stream.of(root.resolve("ca.pem"), root.resolve("client.pem")), ofNodes)
+                .filter(Files::exists)
+                .findFirst()
+                .ifPresent(file -> {
+                    throw new CertFailure(file + " exists, but " + root + " does not contain the authorities of an"
+                            + " earlier parley cert create; choose another directory with --out. Nothing was written.");
+                });
     }
 
     /**

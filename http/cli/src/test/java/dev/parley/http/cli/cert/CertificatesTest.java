@@ -72,6 +72,19 @@ final class CertificatesTest {
     }
 
     @Test
+    void certificatesOfAnotherOriginAreNotOverwritten() throws IOException {
+        Path out = directory.resolve("company");
+        Path own = Files.createDirectories(out.resolve("n1/tls")).resolve("node.pem");
+        Files.writeString(own, "the only copy of a key");
+
+        assertEquals(1, CommandRun.exitCodeOf("cert", "create", "--out", out.toString(), "n1=10.0.0.1"));
+
+        assertEquals("the only copy of a key", Files.readString(own));
+        assertEquals(List.of("n1"), List.of(out.toFile().list()));
+        create("company", "n2=10.0.0.2");
+    }
+
+    @Test
     void aSecondClusterInAFolderGetsAWarning() throws IOException {
         Path out = create("pki", "n1=10.0.0.1");
         var errors = new StringWriter();

@@ -9,11 +9,10 @@ import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FileFailure;
+import dev.parley.http.cli.shared.terminal.PendingFile;
 import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.etcd.snapshot.DamagedSnapshot;
 import dev.parley.http.etcd.snapshot.SnapshotReader;
-import dev.parley.store.storage.DurableDirectories;
-import dev.parley.store.storage.PrivateFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
@@ -228,29 +227,22 @@ public final class EtcdCommands {
 
         @Override
         public void run() {
-            if (Files.exists(file)) {
-                throw new CommandFailure(ExitCode.FAILED, file + " already exists; nothing was written");
-            }
-            FileFailure.requireDirectoryFor(file);
+            PendingFile.requireNew(file);
             Gateway parley = parley(endpoint, terminal);
-            Path partial = file.resolveSibling(file.getFileName() + ".partial");
-            try (var progress = new ProgressLine(terminal)) {
-                PrivateFiles.create(partial);
+            try (var progress = new ProgressLine(terminal);
+                    var pending = PendingFile.create(file)) {
+                Path partial = pending.path();
                 progress.bytes("copying", 0, ProgressLine.sizeOf(partial));
-                try {
-                    parley.ask("/v3/maintenance/snapshot", "{}", pieces -> {
-                        write(pieces, partial);
-                        return true;
-                    });
-                    progress.reading("verifying", Files.size(partial));
-                    SnapshotReader.verify(partial);
-                    try (FileChannel written = FileChannel.open(partial, StandardOpenOption.WRITE)) {
-                        written.force(true);
-                    }
-                    DurableDirectories.rename(partial, file);
-                } finally {
-                    Files.deleteIfExists(partial);
+                parley.ask("/v3/maintenance/snapshot", "{}", pieces -> {
+                    write(pieces, partial);
+                    return true;
+                });
+                progress.reading("verifying", Files.size(partial));
+                SnapshotReader.verify(partial);
+                try (FileChannel written = FileChannel.open(partial, StandardOpenOption.WRITE)) {
+                    written.force(true);
                 }
+                pending.publish();
                 progress.end();
                 long bytes = Files.size(file);
                 LeftBehind leftBehind = LeftBehind.at(parley);
