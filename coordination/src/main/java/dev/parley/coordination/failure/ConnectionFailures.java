@@ -31,10 +31,16 @@ public final class ConnectionFailures {
     private final Map<Target, Streak> streaks = new LinkedHashMap<>();
     private final LongSupplier nanos;
     private final RepeatLimit lines;
+    private volatile boolean usesOwnServer;
 
     public ConnectionFailures(LongSupplier nanos) {
         this.nanos = nanos;
         this.lines = new RepeatLimit(Duration.ofMinutes(1), nanos);
+    }
+
+    /** Says whether the node's ZooKeeper client connects to a server in this process. */
+    public void usesOwnServer(boolean value) {
+        usesOwnServer = value;
     }
 
     public void failed(Port port, String address, Throwable thrown) {
@@ -56,11 +62,20 @@ public final class ConnectionFailures {
                 new Target(port, address), cause, detail.substring(0, Math.min(detail.length(), DETAIL_CHARS_MAX)));
         if (isReported(failure)
                 && lines.admit(port + " " + address + " " + failure.cause()).isPresent()) {
-            LOG.atWarn()
-                    .addKeyValue("cause", failure.cause().label())
-                    .addKeyValue("seconds", failure.lasted().toSeconds())
-                    .addKeyValue("remedy", failure.cause().remedy())
-                    .log("this node {}", failure.text());
+            log(failure);
+        }
+    }
+
+    private void log(FailedConnection failure) {
+        var line = LOG.atWarn()
+                .addKeyValue("cause", failure.cause().label())
+                .addKeyValue("seconds", failure.lasted().toSeconds());
+        if (usesOwnServer && failure.isClosedByZooKeeper()) {
+            line.addKeyValue(
+                            "remedy", "check that a majority of the voters is running and can reach each other's ports")
+                    .log("this node's own ZooKeeper server is not part of a quorum, and accepts no clients");
+        } else {
+            line.addKeyValue("remedy", failure.cause().remedy()).log("this node {}", failure.text());
         }
     }
 

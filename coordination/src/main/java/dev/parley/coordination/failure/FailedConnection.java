@@ -29,6 +29,11 @@ public record FailedConnection(Port port, String address, FailureCause cause, St
         }
     }
 
+    /** A ZooKeeper server closes each client's connection for as long as it has no quorum, whatever the cause. */
+    public boolean isClosedByZooKeeper() {
+        return port == Port.CLIENT && cause == FailureCause.CLOSED;
+    }
+
     /** A sentence without its subject, which is the node. */
     public String text() {
         return "cannot connect to " + port.description + " at " + address + ": " + cause.description()

@@ -107,7 +107,7 @@ public final class Logs extends ContextAwareBase implements Configurator {
     }
 
     private static OutputStreamAppender<ILoggingEvent> file(LoggerContext context, LogSettings logging) {
-        if (logging.file().toString().equals("-")) {
+        if (logging.isStandardError()) {
             var stderr = new ConsoleAppender<ILoggingEvent>();
             stderr.setTarget("System.err");
             return stderr;

@@ -186,8 +186,10 @@ final class NodeMonitor implements AutoCloseable {
     }
 
     /** ZooKeeper reports only its failed attempts, so a new connection stands for the successful ones. */
-    private void forgetZooKeeperFailures() {
-        boolean isConnected = parts.facts().zookeeper().state().equals("connected");
+    private void updateZooKeeperFailures() {
+        var zookeeper = parts.facts().zookeeper();
+        parts.failures().usesOwnServer(zookeeper.mode().equals("embedded"));
+        boolean isConnected = zookeeper.state().equals("connected");
         if (isConnected && !wasConnected) {
             List.of(Port.ELECTION, Port.QUORUM, Port.CLIENT).forEach(parts.failures()::succeeded);
         }
@@ -196,7 +198,7 @@ final class NodeMonitor implements AutoCloseable {
 
     private void look(boolean round) {
         observe(false);
-        forgetZooKeeperFailures();
+        updateZooKeeperFailures();
         Position before = agreed.position();
         Optional<List<LiveMember>> members = agreedMembers();
         boolean isNews = life.get() != NodeLife.SERVING || !agreed.position().equals(before);

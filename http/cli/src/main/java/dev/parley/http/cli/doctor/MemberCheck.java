@@ -5,12 +5,15 @@ import dev.parley.store.view.Members;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Checks the members and the voters, each of which must keep a majority. Removing, promoting and replacing a node are writes, so they are
  * advised only while the node that was asked has a quorum.
  */
 final class MemberCheck {
+    private static final String RECONNECT = "fix the connections of the nodes that are cut off, as advised above";
+
     private final JsonNode status;
     private final CollectedDiagnoses diagnoses;
     private final JsonNode voters;
@@ -60,7 +63,10 @@ final class MemberCheck {
                 // The node that was asked is running, whatever its outdated list says.
                 .filter(member -> !id(member).equals(status.path("node").asText()))
                 .forEach(member -> findings.add(absentMember(member)));
-        missingVoters.stream().filter(voter -> !isStalled(voter)).forEach(voter -> findings.add(missingVoter(voter)));
+        missingVoters.stream()
+                .filter(voter -> !isStalled(voter)
+                        && (hasQuorum || !voter.equals(status.path("node").asText())))
+                .forEach(voter -> findings.add(missingVoter(voter)));
         List<String> versions = members.stream()
                 .filter(member -> isRunning(member) && member.has("version"))
                 .map(member -> member.path("version").asText())
@@ -99,10 +105,24 @@ final class MemberCheck {
     }
 
     private Diagnosis lockedOut(String subject, String id) {
+        // A member that has responded through the asked node is not cut off from that node.
+        String state = diagnoses.hasResponded(id)
+                ? "is cut off from ZooKeeper's quorum"
+                : "refuses the connections of " + status.path("node").asText();
         return Diagnosis.warning(
-                subject + " is running, but is cut off from "
-                        + status.path("node").asText() + " or from ZooKeeper" + effectOnLog(id),
+                subject + " is running, but " + state + effectOnLog(id),
                 "fix the connections that are reported above; if there are none, see the log of " + id);
+    }
+
+    /** The members that run, and count neither as running members nor as live voters. */
+    private List<String> cutOff(Stream<String> absent) {
+        return absent.filter(id -> !isStalled(id) && isLockedOut(id)).toList();
+    }
+
+    private static String besides(List<String> cutOff) {
+        return cutOff.isEmpty()
+                ? ""
+                : " (" + String.join(", ", cutOff) + (cutOff.size() == 1 ? " is" : " are") + " cut off)";
     }
 
     private Diagnosis absentMember(JsonNode member) {
@@ -138,10 +158,13 @@ final class MemberCheck {
         if (isLockedOut(id)) {
             return lockedOut("the voter " + id, id);
         }
-        String what = "the voter " + id + " is down" + effectOnLog(id);
         if (!hasQuorum) {
-            return Diagnosis.warning(what, "start it");
+            // The node that was asked may be the one that is cut off.
+            return Diagnosis.warning(
+                    "the voter " + id + " is down, or " + status.path("node").asText() + " cannot reach it",
+                    "start it; if it is running, check the network between the two nodes");
         }
+        String what = "the voter " + id + " is down" + effectOnLog(id);
         Optional<JsonNode> withSession = members.stream()
                 .filter(member -> id(member).equals(id) && state(member).equals("suspected"))
                 .findAny();
@@ -176,11 +199,19 @@ final class MemberCheck {
         if (spareMembers() > 0) {
             return Diagnosis.ok(running.size() + " nodes are running");
         }
-        String count = running.size() + " of " + members.size() + " members are running";
+        List<String> cutOff =
+                cutOff(members.stream().filter(member -> !isRunning(member)).map(MemberCheck::id));
+        String count = running.size() + " of " + members.size() + " members are "
+                + (cutOff.isEmpty() ? "running" : "connected" + besides(cutOff));
         String effect = "the configuration cannot be changed, and all writes stop when the log is full";
-        String remedy = running.size() == members.size()
-                ? "add a node with --join"
-                : "start or remove the missing members, as advised above";
+        String remedy;
+        if (running.size() == members.size()) {
+            remedy = "add a node with --join";
+        } else if (running.size() + cutOff.size() == members.size()) {
+            remedy = RECONNECT;
+        } else {
+            remedy = "start or remove the missing members, as advised above";
+        }
         return spareMembers() < 0
                 ? Diagnosis.error("only " + count + ", so " + effect, remedy)
                 : Diagnosis.warning(count + "; after one more failure, " + effect, remedy);
@@ -191,17 +222,19 @@ final class MemberCheck {
         int total = voters.path("total").asInt();
         int live = voters.path("live").asInt();
         int spareVoters = live - (total / 2 + 1);
-        String count = live + " of " + total + " voters are up";
+        List<String> cutOff = cutOff(missingVoters.stream());
+        String count =
+                live + " of " + total + " voters are " + (cutOff.isEmpty() ? "up" : "in the quorum" + besides(cutOff));
         if (spareVoters <= 0) {
-            return Diagnosis.warning(count + ", and one more failure stops all writes", remedyForTooFewVoters());
+            return Diagnosis.warning(count + ", and one more failure stops all writes", remedyForTooFewVoters(cutOff));
         }
         int tolerated = Math.min(spareVoters, spareMembers());
         return Diagnosis.ok(tolerated > 0 ? count + ", and " + tolerated + " may fail" : count);
     }
 
-    private String remedyForTooFewVoters() {
+    private String remedyForTooFewVoters(List<String> cutOff) {
         if (!missingVoters.isEmpty()) {
-            return "start or replace the missing voters, as advised above";
+            return cutOff.equals(missingVoters) ? RECONNECT : "start or replace the missing voters, as advised above";
         }
         return standbys.isEmpty()
                 ? "keep three or five voters; add a node with --join and run: parley members promote <new>"

@@ -85,8 +85,11 @@ public final class NodeCommand implements Runnable {
             terminal.out()
                     .println("ready node=" + running.node().id() + " url="
                             + config.http().advertiseUrl() + " after=" + DevCommand.sinceStart() + "s");
-            running.node().diskShortage().ifPresent(shortage -> terminal.err()
-                    .println("parley: writes are refused: " + shortage.text()));
+            // The log has its own line about the disk, with a time and a level.
+            if (!config.logging().isStandardError()) {
+                running.node().diskShortage().ifPresent(shortage -> terminal.err()
+                        .println("parley: writes are refused: " + shortage.text()));
+            }
         }
         running.join();
     }

@@ -57,6 +57,26 @@ final class NodeFindingsCheckTest {
         assertFalse(advisesReplacement("", hearsNobody));
     }
 
+    @Test
+    void theSummaryDoesNotCountACutOffVoterAsDown() {
+        JsonNode status = json("{'node':'n1','ready':true,'voters':{'total':3,'live':2,'missing':['n2']}}");
+        JsonNode members = json(
+                "{'members':[{'id':'n1','state':'ready'},{'id':'n2','state':'away'},{'id':'n3','state':'ready'}]}");
+        Map<String, String> responds = Map.of(
+                "/v1/diagnosis", "{'peers':[{'id':'n2','reachable':true}]}",
+                "/v1/members/n2/diagnosis", "{'findings':[]}");
+
+        List<Diagnosis> found = new MemberCheck(status, members, collected(responds)).findings();
+
+        assertEquals(
+                List.of(
+                        "the voter n2 is running, but is cut off from ZooKeeper's quorum",
+                        "2 of 3 members are connected (n2 is cut off)",
+                        "2 of 3 voters are in the quorum (n2 is cut off), and one more failure stops all writes"),
+                found.stream().map(finding -> finding.what().split(";", 2)[0]).toList());
+        assertTrue(found.stream().allMatch(finding -> finding.remedy().startsWith("fix the conn")), found::toString);
+    }
+
     private static boolean advisesReplacement(String failure, Map<String, String> answers) {
         JsonNode status = json("{'ready':true,'voters':{'missing':['n2']},'failures':[" + failure + "]}");
         JsonNode members = json("{'members':[{'id':'n2','state':'away','url':'http://n2:7070'}]}");

@@ -4,6 +4,10 @@ import java.nio.file.Path;
 
 /** Where and how this node writes its log. */
 public record LogSettings(Path file, boolean json, long fileBytesMax, LogLevels levels) {
+    public boolean isStandardError() {
+        return file.toString().equals("-");
+    }
+
     static LogSettings from(ConfigSources sources, Path data) {
         return new LogSettings(
                 sources.text(Setting.LOGGING_FILE).map(Path::of).orElse(data.resolve("parley.log")),
