@@ -36,6 +36,9 @@ public enum FailureCause {
             "the peer rejected this node's cluster secret",
             "start all nodes with the same secret (--secret-file); if the peer belongs to another cluster, correct this node's peers"),
     OTHER_CLUSTER("the peer belongs to another cluster", "correct zookeeper.embedded.peers or cluster.id"),
+    FOREIGN_RESPONSE(
+            "the response did not come from a Parley node",
+            "check the address, and that any proxy or service mesh between the nodes passes their requests and WebSockets"),
     LOGIN_FAILED(
             "the login failed",
             "check the zookeeper.sasl settings, and with Kerberos that its server is reachable; the node keeps trying"),
@@ -67,7 +70,7 @@ public enum FailureCause {
     /** Whether an ordinary restart of the other side can have this effect. */
     public boolean occursInRestarts() {
         return switch (this) {
-            case REFUSED, TIMEOUT, UNKNOWN_HOST, CLOSED, OTHER -> true;
+            case REFUSED, TIMEOUT, UNKNOWN_HOST, CLOSED, FOREIGN_RESPONSE, OTHER -> true;
             case CERTIFICATE_EXPIRED, TLS, WRONG_SECRET, OTHER_CLUSTER, LOGIN_FAILED -> false;
         };
     }

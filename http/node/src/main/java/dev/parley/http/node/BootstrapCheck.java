@@ -149,7 +149,7 @@ final class BootstrapCheck {
     }
 
     private Optional<Word> of(ZooKeeperPeer peer) {
-        return switch (client.get(peer.url(), InternalApi.FRESHNESS)) {
+        return switch (client.get(peer.url(), PeerClient.Question.FRESHNESS)) {
             case PeerClient.Reply.Answer(var content) -> {
                 var word = new Word(
                         content.path("cluster").asText(""),

@@ -1,6 +1,5 @@
 package dev.parley.http.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.tls.NodeTls;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.http.node.config.NodeConfig;
@@ -80,20 +79,22 @@ public final class ClusterLookup {
         long begun = System.nanoTime();
         String told = "";
         for (Duration next = PAUSE_MIN; ; next = next.compareTo(PAUSE_MAX) < 0 ? next.multipliedBy(2) : next) {
-            switch (client.get(url, InternalApi.JOIN)) {
+            switch (client.get(url, PeerClient.Question.JOIN)) {
                 case PeerClient.Reply.Answer(var content) -> {
-                    return answer(url, content);
+                    return new Answer(
+                            content.path("cluster").asText(),
+                            content.path("zookeeper_connect").asText());
                 }
                 case PeerClient.Reply.Forbidden() ->
                     throw new StartFailure("the node at " + url
                             + " rejected the cluster secret; pass the correct secret with --secret-file");
-                case PeerClient.Reply.Nothing(var why, boolean maySoon) -> {
+                case PeerClient.Reply.Nothing(var why, boolean maySoon, boolean isForeign) -> {
                     if (earlier.isPresent()) {
                         return earlier.get();
                     }
                     boolean isLate = System.nanoTime() - begun >= patience.all().toNanos();
                     if (!maySoon || isLate) {
-                        throw silent(url, why);
+                        throw isForeign ? notANode(url, why) : silent(url, why);
                     }
                     if (!why.equals(told)) {
                         told = why;
@@ -116,20 +117,14 @@ public final class ClusterLookup {
                 "no node responds at " + url + " (" + why + "); pass the URL of a running node to --join");
     }
 
+    private static StartFailure notANode(String url, String quote) {
+        return new StartFailure("the server at " + url + " is not a Parley node (" + quote
+                + "); pass the URL of a running node to --join, and check any proxy in between");
+    }
+
     /** Nodes that start together do not ask together. */
     private static Duration varied(Duration pause) {
         return Duration.ofMillis(ThreadLocalRandom.current().nextLong(pause.toMillis() / 2, pause.toMillis() + 1));
-    }
-
-    private static Answer answer(String url, JsonNode content) {
-        var answer = new Answer(
-                content.path("cluster").asText(),
-                content.path("zookeeper_connect").asText());
-        if (answer.cluster().isEmpty() || answer.connect().isEmpty()) {
-            throw new StartFailure(
-                    "the server at " + url + " is not a Parley node; pass the URL of a running node to --join");
-        }
-        return answer;
     }
 
     private static Optional<Answer> remembered(Path data) {

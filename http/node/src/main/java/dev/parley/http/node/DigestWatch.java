@@ -1,5 +1,7 @@
 package dev.parley.http.node;
 
+import dev.parley.http.node.PeerClient.Question;
+import dev.parley.http.node.history.HistoryReport;
 import dev.parley.http.node.runtime.StopSignal;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
@@ -37,23 +39,26 @@ final class DigestWatch {
 
     private static final int KEYS_CLOSE_ENOUGH = 8;
 
+    private final String cluster;
     private final String node;
     private final Replica replica;
-    private final BiFunction<String, String, PeerClient.Reply> ask;
+    private final BiFunction<String, Question, PeerClient.Reply> ask;
     private final Consumer<String> differs;
     private final BiConsumer<UUID, String> outvoted;
 
     /**
-     * @param ask another node, by its URL, for a path
+     * @param ask another node, by its URL
      * @param differs told, in a sentence, of each difference
      * @param outvoted told which tables cannot be right, and why
      */
     DigestWatch(
+            String cluster,
             String node,
             Replica replica,
-            BiFunction<String, String, PeerClient.Reply> ask,
+            BiFunction<String, Question, PeerClient.Reply> ask,
             Consumer<String> differs,
             BiConsumer<UUID, String> outvoted) {
+        this.cluster = cluster;
         this.node = node;
         this.replica = replica;
         this.ask = ask;
@@ -87,12 +92,16 @@ final class DigestWatch {
             if (members.size() < 2 || revision < tree.first()) {
                 return List.of();
             }
+            String mine = tree.digest(revision).hex();
             Map<String, String> others = new TreeMap<>();
-            members.stream().filter(member -> !member.node().equals(node)).forEach(member -> digest(
-                            member.url(), "revision=" + revision)
-                    .ifPresent(digest -> others.put(member.node(), digest)));
-            DigestVote vote =
-                    new DigestVote(members.size(), tree.digest(revision).hex(), others);
+            for (Member member : members) {
+                if (!member.node().equals(node)) {
+                    digest(member.url(), "revision=" + revision)
+                            .filter(digest -> digest.equals(mine) || answersAtItsUrl(member))
+                            .ifPresent(digest -> others.put(member.node(), digest));
+                }
+            }
+            DigestVote vote = new DigestVote(members.size(), mine, others);
             List<String> differences = vote.differing().stream()
                     .map(other -> describe(view, revision, other, urlOf(members, other)))
                     .toList();
@@ -115,9 +124,26 @@ final class DigestWatch {
                 .orElseThrow();
     }
 
+    /**
+     * Any node without access control serves its digest. The address of a member may have passed to a node of another cluster, or lead to
+     * another member, whose vote would then count twice. Earlier releases report neither their name nor, at first, their log.
+     */
+    private boolean answersAtItsUrl(Member member) {
+        if (!(ask.apply(member.url(), Question.FRESHNESS) instanceof PeerClient.Reply.Answer(var content))) {
+            return false;
+        }
+        String log = content.path("log").asText();
+        return content.path("cluster").asText().equals(cluster)
+                && (log.isEmpty()
+                        || replica.log().map(UUID::toString).orElse(log).equals(log))
+                && HistoryReport.decode(content.path("history").asText())
+                        .map(report -> report.sender().node().equals(member.node()))
+                        .orElse(true);
+    }
+
     private Optional<String> digest(String url, String query) {
-        return ask.apply(url, "/v1/digest?consistency=stale&timeout=2s&" + query)
-                        instanceof PeerClient.Reply.Answer answer
+        var question = new Question("/v1/digest?consistency=stale&timeout=2s&" + query, "digest");
+        return ask.apply(url, question) instanceof PeerClient.Reply.Answer answer
                 ? Optional.of(answer.content().path("digest").asText())
                 : Optional.empty();
     }

@@ -202,6 +202,7 @@ final class HistoryGuard implements InternalApi.HistoryExchange, QuorumGate.Host
             probes.send(parts.own().report(), silent).done().join();
         }
         reportStrangers();
+        reportForeignResponses(silent);
         judge(Intent.CONTINUE).ifPresent(this::stop);
         if (!stopped.isDone()) {
             probes.recent().forEach(parts.own()::learnFrom);
@@ -214,6 +215,20 @@ final class HistoryGuard implements InternalApi.HistoryExchange, QuorumGate.Host
         Map<String, Estrangement> estranged = probes.runningStrangers();
         if (!estranged.isEmpty()) {
             new StrangerRule(report(), serverUrls(), estranged).strangeVoters().forEach(this::reportStranger);
+        }
+    }
+
+    /** A proxy may refuse probes while it keeps the links between the nodes open, and then nothing else would report that proxy. */
+    private void reportForeignResponses(Set<String> probed) {
+        for (String url : probed) {
+            probes.silenceAt(url)
+                    .filter(silence -> silence.isForeign() && serverUrls().containsValue(url))
+                    .ifPresent(silence -> runtime.failures()
+                            .failed(
+                                    Port.HTTP,
+                                    setup.cluster().peers().url(url),
+                                    FailureCause.FOREIGN_RESPONSE,
+                                    silence.why()));
         }
     }
 

@@ -3,6 +3,7 @@ package dev.parley.http.node;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.http.api.cluster.InternalAnswers;
+import dev.parley.http.node.PeerClient.Question;
 import dev.parley.http.node.history.Estrangement;
 import dev.parley.http.node.history.HistoryReport;
 import dev.parley.store.data.Limits;
@@ -44,7 +45,7 @@ final class HistoryProbes implements AutoCloseable {
     private final LongSupplier nanos;
     private final Map<String, Received> byUrl = new ConcurrentSkipListMap<>();
     private final Map<String, Estrangement> estranged = new ConcurrentSkipListMap<>();
-    private final Set<String> unanswered = ConcurrentHashMap.newKeySet();
+    private final Map<String, PeerClient.Reply.Nothing> unanswered = new ConcurrentHashMap<>();
 
     /** Created for the first probe, so that a single node does without it. */
     private @Nullable HttpClient connections;
@@ -118,11 +119,11 @@ final class HistoryProbes implements AutoCloseable {
 
     private Optional<HistoryReport> probe(HttpClient http, String url, HistoryReport own) {
         PeerClient.Reply reply =
-                client.get(http, url, InternalApi.FRESHNESS, Map.of(InternalAnswers.HISTORY_HEADER, own.encode()));
-        if (reply instanceof PeerClient.Reply.Answer || reply instanceof PeerClient.Reply.Forbidden) {
-            unanswered.remove(url);
+                client.get(http, url, Question.FRESHNESS, Map.of(InternalAnswers.HISTORY_HEADER, own.encode()));
+        if (reply instanceof PeerClient.Reply.Nothing nothing) {
+            unanswered.put(url, nothing);
         } else {
-            unanswered.add(url);
+            unanswered.remove(url);
         }
         if (reply instanceof PeerClient.Reply.Answer(var answer)) {
             HistoryReport report = HistoryReport.decode(answer.path("history").asText())
@@ -149,12 +150,17 @@ final class HistoryProbes implements AutoCloseable {
     /** The strangers that answered their last probe. A stopped one must not be reported as if it still refused this node. */
     Map<String, Estrangement> runningStrangers() {
         Map<String, Estrangement> running = new HashMap<>(estranged);
-        running.keySet().removeAll(unanswered);
+        running.keySet().removeAll(unanswered.keySet());
         return running;
     }
 
+    /** Why no node answered the last probe of this URL; empty if one did. */
+    Optional<PeerClient.Reply.Nothing> silenceAt(String url) {
+        return Optional.ofNullable(unanswered.get(url));
+    }
+
     void forgetStrangersExcept(Set<String> urls) {
-        unanswered.retainAll(urls);
+        unanswered.keySet().retainAll(urls);
         estranged.keySet().retainAll(urls);
     }
 
@@ -165,7 +171,7 @@ final class HistoryProbes implements AutoCloseable {
         answer.path("former_logs").forEach(id -> former.add(id.asText()));
         boolean recovered = !former.isEmpty()
                 && !former.contains(log)
-                && client.get(http, url, "/readyz", Map.of()) instanceof PeerClient.Reply.Answer;
+                && client.get(http, url, Question.READINESS, Map.of()) instanceof PeerClient.Reply.Answer;
         return new HistoryReport(
                 new HistoryReport.Sender(answer.path("cluster").asText(), url, url, ""),
                 HistoryReport.Phase.JOINED,

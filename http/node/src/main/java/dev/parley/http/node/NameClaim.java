@@ -90,7 +90,7 @@ final class NameClaim {
 
     /** This node itself may answer there. The release before this one does not say who answers, but this node would. */
     static boolean isAlive(PeerClient client, AnnouncedMember member) {
-        return switch (client.get(member.url(), InternalApi.JOIN)) {
+        return switch (client.get(member.url(), PeerClient.Question.JOIN)) {
             case PeerClient.Reply.Answer(var content) ->
                 content.path("incarnation")
                         .asText(member.incarnation().toString())

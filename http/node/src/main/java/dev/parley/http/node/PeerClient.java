@@ -1,14 +1,13 @@
 package dev.parley.http.node;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.coordination.failure.ConnectionFailures;
 import dev.parley.coordination.failure.FailedConnection.Port;
 import dev.parley.coordination.failure.FailureCause;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.http.WholeAnswer;
 import dev.parley.http.api.cluster.InternalAnswers;
+import dev.parley.http.api.cluster.PeerResponse;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -19,11 +18,11 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Asks another node of the cluster. */
 final class PeerClient {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
     private final String secret;
@@ -51,6 +50,21 @@ final class PeerClient {
         this.patience = patience;
     }
 
+    /**
+     * What a node is asked.
+     *
+     * @param isAnswer recognizes the answer of a node of any release
+     */
+    record Question(String path, Predicate<JsonNode> isAnswer) {
+        static final Question FRESHNESS = new Question(InternalApi.FRESHNESS, "cluster", "follows_log");
+        static final Question JOIN = new Question(InternalApi.JOIN, "cluster", "zookeeper_connect");
+        static final Question READINESS = new Question("/readyz", "ready");
+
+        Question(String path, String... fields) {
+            this(path, PeerResponse.withFields(fields));
+        }
+    }
+
     /** What came back. */
     sealed interface Reply {
         record Answer(JsonNode content) implements Reply {}
@@ -62,33 +76,39 @@ final class PeerClient {
          * Nobody there, or nobody that speaks as a node does.
          *
          * @param maySoon whether the same request may have an answer a little later
+         * @param isForeign whether something other than a node has responded, which {@code why} then quotes
          */
-        record Nothing(String why, boolean maySoon) implements Reply {}
+        record Nothing(String why, boolean maySoon, boolean isForeign) implements Reply {
+            Nothing(String why, boolean maySoon) {
+                this(why, maySoon, false);
+            }
+        }
     }
 
-    Reply get(String url, String path) {
+    Reply get(String url, Question question) {
         try (HttpClient client = peers.client(patience)) {
-            return get(client, url, path, Map.of());
+            return get(client, url, question, Map.of());
         }
     }
 
     /** For callers that ask often enough to keep their connections open. */
-    Reply get(HttpClient client, String url, String path, Map<String, String> headers) {
+    Reply get(HttpClient client, String url, Question question, Map<String, String> headers) {
         try {
-            var request = HttpRequest.newBuilder(URI.create(peers.url(url) + path))
+            var request = HttpRequest.newBuilder(URI.create(peers.url(url) + question.path()))
                     .header(InternalAnswers.SECRET_HEADER, secret);
             headers.forEach(request::header);
-            var answer = WholeAnswer.within(patience, client, request.build(), HttpResponse.BodyHandlers.ofString());
-            failures.ifPresent(record -> report(record, peers.url(url), answer.statusCode()));
-            return switch (answer.statusCode()) {
-                case 200 -> new Reply.Answer(JSON.readTree(answer.body()));
-                case 403 -> new Reply.Forbidden();
-                default -> new Reply.Nothing("HTTP " + answer.statusCode(), isPassing(answer.statusCode()));
+            var answer = WholeAnswer.within(patience, client, request.build(), HttpResponse.BodyHandlers.ofByteArray());
+            int status = answer.statusCode();
+            PeerResponse response = PeerResponse.identify(status, answer.body(), question.isAnswer(), secret);
+            failures.ifPresent(record -> report(record, peers.url(url), response));
+            return switch (response) {
+                case PeerResponse.Content(JsonNode content) -> new Reply.Answer(content);
+                case PeerResponse.NodeProblem problem ->
+                    status == 403 ? new Reply.Forbidden() : new Reply.Nothing("HTTP " + status, isPassing(status));
+                case PeerResponse.Foreign(String quote) -> new Reply.Nothing(quote, isPassing(status), true);
             };
         } catch (IllegalArgumentException malformed) {
             return new Reply.Nothing("the URL is invalid", false);
-        } catch (JsonProcessingException noNode) {
-            return new Reply.Nothing("the response is not JSON", false);
         } catch (IOException unreachable) {
             failures.ifPresent(record -> record.failed(Port.HTTP, peers.url(url), unreachable));
             FailureCause cause = FailureCause.of(unreachable);
@@ -101,12 +121,16 @@ final class PeerClient {
         }
     }
 
-    /** Reports the status with which a peer has answered a request below {@code /internal}. */
-    static void report(ConnectionFailures failures, String url, int status) {
-        switch (status) {
-            case 200 -> failures.succeeded(Port.HTTP, url);
-            case 403 -> failures.failed(Port.HTTP, url, FailureCause.WRONG_SECRET, "");
-            default -> failures.failed(Port.HTTP, url, FailureCause.OTHER, "HTTP " + status);
+    /** Reports the response to a request below {@code /internal}. */
+    static void report(ConnectionFailures failures, String url, PeerResponse response) {
+        switch (response) {
+            case PeerResponse.Content content -> failures.succeeded(Port.HTTP, url);
+            case PeerResponse.NodeProblem problem
+            when problem.status() == 403 -> failures.failed(Port.HTTP, url, FailureCause.WRONG_SECRET, "");
+            case PeerResponse.NodeProblem problem ->
+                failures.failed(Port.HTTP, url, FailureCause.OTHER, "HTTP " + problem.status());
+            case PeerResponse.Foreign(String quote) ->
+                failures.failed(Port.HTTP, url, FailureCause.FOREIGN_RESPONSE, quote);
         }
     }
 

@@ -9,13 +9,17 @@ import dev.parley.coordination.gossip.Transport;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.http.api.cluster.InternalAnswers;
 import dev.parley.http.api.cluster.LinkResource;
+import dev.parley.http.api.cluster.PeerResponse;
 import dev.parley.store.data.Malformed;
 import java.io.ByteArrayOutputStream;
 import java.net.URI;
+import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
 import java.net.http.WebSocketHandshakeException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -71,7 +75,10 @@ final class PeerTransport implements Transport, AutoCloseable {
         if (failure == null) {
             failures.succeeded(Port.HTTP, url);
         } else if (failure.getCause() instanceof WebSocketHandshakeException refusal) {
-            PeerClient.report(failures, url, refusal.getResponse().statusCode());
+            HttpResponse<?> response = refusal.getResponse();
+            byte[] body = Objects.toString(response.body(), "").getBytes(StandardCharsets.UTF_8);
+            // A node that accepts a link switches protocols, so no body is a success.
+            PeerClient.report(failures, url, PeerResponse.identify(response.statusCode(), body, json -> false, secret));
         } else {
             failures.failed(Port.HTTP, url, failure);
         }

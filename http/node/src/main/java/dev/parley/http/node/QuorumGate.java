@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A follower needs a fresh answer from the leader itself. Another voter may not have reached the fork yet, and a failed probe proves
  * nothing: after a pause of this process, its connections are often dead and its timeouts have expired. Only if the leader stays silent
- * does the follower join without that answer, because an unreachable HTTP port must not cost the cluster its quorum. A refusal is not
- * silence: {@link StrangerRule} decides about it.
+ * does the follower join without that answer, because an unreachable HTTP port must not cost the cluster its quorum. A node's refusal is
+ * not silence, and {@link StrangerRule} decides about it. A proxy's refusal is silence.
  */
 final class QuorumGate implements QuorumCheck {
 
@@ -110,8 +110,12 @@ final class QuorumGate implements QuorumCheck {
                 return false;
             }
         }
+        String why = probes.silenceAt(host.serverUrls().getOrDefault(leader, ""))
+                .map(PeerClient.Reply.Nothing::why)
+                .orElse("no response");
         LOG.atWarn()
                 .addKeyValue("server", leader)
+                .addKeyValue("why", why)
                 .log("the node that runs ZooKeeper's leader is not responding over HTTP, so its history"
                         + " cannot be verified");
         // The leader may still be able to probe this node.

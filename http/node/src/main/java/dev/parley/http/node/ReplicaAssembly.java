@@ -183,6 +183,7 @@ final class ReplicaAssembly {
                 runtime.loops().part("hooks"),
                 runtime.environment()));
         var digests = new DigestWatch(
+                cluster.id(),
                 node,
                 runtime.replica(),
                 new PeerClient(cluster.secret(), cluster.peers())::get,

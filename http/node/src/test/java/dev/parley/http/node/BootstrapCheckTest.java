@@ -23,6 +23,8 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class BootstrapCheckTest {
     private static final String SECRET = "0123456789abcdef";
@@ -71,6 +73,15 @@ final class BootstrapCheckTest {
         assertEquals(Optional.empty(), forbidding.isFirstFormation(pause));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"{}", "", "[]", "{\"status\":\"ok\"}"})
+    void aProxysSuccessIsNoPeerWithData(String body) throws IOException {
+        var check = freshness(true, false, peer(200, false, true), peer(200, body));
+
+        pause.end();
+        assertEquals(Optional.empty(), check.isFirstFormation(pause));
+    }
+
     @Test
     void whoHasDataBeginsNothingAndAsksNobody() {
         var freshness = freshness(true, true, nobody());
@@ -86,7 +97,8 @@ final class BootstrapCheckTest {
 
     @Test
     void besideAStateOutOfABackupZooKeeperBeginsButOnlyThatNodeFoundsTheLog() throws IOException {
-        ZooKeeperPeer restored = peer(200, "{\"follows_log\":false,\"brings_data\":true,\"zookeeper_empty\":true}");
+        ZooKeeperPeer restored =
+                peer(200, "{\"cluster\":\"c\",\"follows_log\":false,\"brings_data\":true,\"zookeeper_empty\":true}");
         var empty = freshness(true, false, restored, peer(200, false, true));
         assertEquals(Optional.of(true), empty.isFirstFormation(pause));
         assertFalse(empty.mayFound());
@@ -116,7 +128,7 @@ final class BootstrapCheckTest {
     }
 
     private ZooKeeperPeer server(int id, String answer) throws IOException {
-        ZooKeeperPeer peer = peer(200, answer);
+        ZooKeeperPeer peer = peer(200, answer.replace("{", "{\"cluster\":\"c\","));
         return new ZooKeeperPeer(
                 id, peer.host(), peer.quorumPort(), peer.electionPort(), peer.clientPort(), peer.httpPort());
     }

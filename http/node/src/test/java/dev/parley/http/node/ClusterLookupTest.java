@@ -77,7 +77,9 @@ final class ClusterLookupTest {
             exchange.close();
         });
 
-        assertThrows(StartFailure.class, () -> ask(Duration.ofSeconds(10), Duration.ofMinutes(1)));
+        String why = assertThrows(StartFailure.class, () -> ask(Duration.ofSeconds(10), Duration.ofMinutes(1)))
+                .getMessage();
+        assertTrue(why.contains("is not a Parley node (HTTP " + status + " \"" + body + "\")"), why);
         assertEquals(1, asked.get());
     }
 

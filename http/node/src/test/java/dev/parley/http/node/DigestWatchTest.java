@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.parley.http.node.history.HistoryReport;
 import dev.parley.http.server.LocalNode;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.EntryCodec;
@@ -12,11 +14,13 @@ import dev.parley.store.command.MemberCommand;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
+import dev.parley.store.proof.HistoryChain;
 import dev.parley.store.replica.SingleNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -26,6 +30,7 @@ final class DigestWatchTest {
     private final LocalNode other = new LocalNode();
     private final List<String> told = new ArrayList<>();
     private final List<UUID> given = new ArrayList<>();
+    private UnaryOperator<String> freshness = url -> freshnessOf("parley", url.substring("http://".length()));
 
     @AfterEach
     void stop() {
@@ -53,16 +58,50 @@ final class DigestWatchTest {
                     mine,
                     new MemberCommand.RegisterMember(name, new UUID(1, EntryCodec.FORMAT_LEVEL), "http://" + name, 1));
         }
-        return new DigestWatch("n1", mine.replica(), (url, path) -> answer(path), told::add, (of, why) -> given.add(of))
+        return new DigestWatch("parley", "n1", mine.replica(), this::answer, told::add, (of, why) -> given.add(of))
                 .look();
     }
 
-    private PeerClient.Reply answer(String path) {
+    private PeerClient.Reply answer(String url, PeerClient.Question question) {
         try {
-            return new PeerClient.Reply.Answer(new ObjectMapper().readTree(other.get(path)));
+            JsonNode content = new ObjectMapper()
+                    .readTree(
+                            question.equals(PeerClient.Question.FRESHNESS)
+                                    ? freshness.apply(url)
+                                    : other.get(question.path()));
+            assertTrue(question.isAnswer().test(content), content::toString);
+            return new PeerClient.Reply.Answer(content);
         } catch (JsonProcessingException malformed) {
             throw new IllegalStateException(malformed);
         }
+    }
+
+    private static String freshnessOf(String cluster, String node) {
+        var report = new HistoryReport(
+                new HistoryReport.Sender(cluster, node, "", ""),
+                HistoryReport.Phase.JOINED,
+                "",
+                List.of(),
+                HistoryReport.VoterList.NONE,
+                0,
+                HistoryChain.EMPTY);
+        return "{\"cluster\":\"" + cluster + "\",\"follows_log\":true,\"history\":\"" + report.encode() + "\"}";
+    }
+
+    @Test
+    void onlyTheMembersThemselvesOutvoteANode() {
+        put("k", "v", "another");
+
+        freshness = url -> freshnessOf("staging", url.substring("http://".length()));
+        assertEquals(List.of(), look());
+        freshness = url -> freshnessOf("parley", "n2");
+        assertEquals(1, look().size());
+        assertEquals(List.of(), given);
+
+        // The first releases do not report their names.
+        freshness = url -> "{\"cluster\":\"parley\",\"follows_log\":true}";
+        assertEquals(2, look().size());
+        assertEquals(1, given.size());
     }
 
     @Test

@@ -66,6 +66,10 @@ final class NameClaimTest {
         });
     }
 
+    private void answerAs(UUID incarnation) {
+        answer("{\"cluster\":\"c\",\"zookeeper_connect\":\"zk:1\",\"incarnation\":\"" + incarnation + "\"}");
+    }
+
     private AnnouncedMember other(boolean leaving) {
         return new AnnouncedMember("n2", OTHER, url(), "1", leaving);
     }
@@ -90,7 +94,7 @@ final class NameClaimTest {
 
     @Test
     void whoAnswersUnderTheNameIsNamedWithItsAddress() {
-        answer("{\"incarnation\":\"" + OTHER + "\"}");
+        answerAs(OTHER);
         identity().rememberIncarnation(OTHER.toString()); // a copy of the whole machine
         var refusal = assertThrows(StartFailure.class, () -> claim(other(false)));
         assertTrue(refusal.getMessage().startsWith("n2 is already running at " + url() + ", "), refusal.getMessage());
@@ -104,13 +108,20 @@ final class NameClaimTest {
 
     @Test
     void aNodeThatWasKilledGetsItsNameBackAtOnce() {
-        answer("{\"incarnation\":\"" + SELF.incarnation() + "\"}");
+        answerAs(SELF.incarnation());
         identity().rememberIncarnation(OTHER.toString());
         identity().rememberIncarnation(new UUID(4, 4).toString()); // killed twice within the time of a session
         assertTrue(claim(other(false)));
         String known = identity().knownIncarnations().orElse("");
         assertTrue(known.startsWith(SELF.incarnation().toString()), known);
         assertEquals(List.of(), told);
+    }
+
+    @Test
+    void aProxyAtTheAddressOfAKilledNodeDoesNotHoldItsName() {
+        answer("{}");
+        identity().rememberIncarnation(OTHER.toString());
+        assertTrue(claim(other(false)));
     }
 
     @Test

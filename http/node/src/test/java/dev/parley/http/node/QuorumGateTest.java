@@ -23,11 +23,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Server 1 returns from a pause with writes that the other voters may have forgotten, and finds server 2 elected. */
@@ -152,6 +154,17 @@ final class QuorumGateTest {
         assertFalse(gate.mayVote());
     }
 
+    @ParameterizedTest
+    @CsvSource({"403, denied", "200, {}"})
+    void aServerAmongProxiesFollowsAndVotes(int status, String body) throws IOException {
+        serve(report(LEADER, OWN), () -> status, sent -> body);
+        serve(report(3, OWN), () -> status, sent -> body);
+
+        assertTrue(gate.mayJoin(LEADER));
+        assertTrue(gate.mayVote());
+        assertEquals(List.of(), probes.recent());
+    }
+
     private static HistoryReport report(int server, HistoryChain chain) {
         return new HistoryReport(
                 new HistoryReport.Sender("parley", "n" + server, "http://n" + server, "/data"),
@@ -170,11 +183,18 @@ final class QuorumGateTest {
     }
 
     private void serve(HistoryReport report, IntSupplier status) throws IOException {
-        byte[] body = ("{\"history\":\"" + report.encode() + "\"}").getBytes(StandardCharsets.UTF_8);
+        String answer = "{\"cluster\":\"parley\",\"follows_log\":true,\"history\":\"" + report.encode() + "\"}";
+        String problem = "{\"type\":\"urn:parley:problem:wrong-secret\"}";
+        serve(report, status, sent -> sent == 200 ? answer : problem);
+    }
+
+    private void serve(HistoryReport report, IntSupplier status, IntFunction<String> bodyOfStatus) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         server.createContext(InternalApi.FRESHNESS, exchange -> {
             try (exchange) {
-                exchange.sendResponseHeaders(status.getAsInt(), body.length);
+                int sent = status.getAsInt();
+                byte[] body = bodyOfStatus.apply(sent).getBytes(StandardCharsets.UTF_8);
+                exchange.sendResponseHeaders(sent, body.length);
                 exchange.getResponseBody().write(body);
             }
         });

@@ -78,6 +78,12 @@ public final class DoctorCommand extends AskingCommand implements IExitCodeGener
 
     private List<Diagnosis> ofCluster() {
         JsonNode status = get("/v1/status").json();
+        if (!status.has("node")) {
+            // The checks would take the missing fields for a lost quorum, and advise a recovery.
+            return List.of(Diagnosis.error(
+                    "the response to GET /v1/status did not come from a Parley node",
+                    "check --endpoint, and any proxy in front of the node"));
+        }
         List<NodeUrl> endpoints = endpoint.nodes(terminal);
         endpoint.stayOnCurrentNode(terminal);
         List<Diagnosis> conflicts = HistoryCheck.of(status);

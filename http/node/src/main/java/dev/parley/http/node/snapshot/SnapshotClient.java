@@ -1,11 +1,11 @@
 package dev.parley.http.node.snapshot;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.coordination.tls.PeerDownload;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.http.WholeAnswer;
 import dev.parley.http.api.cluster.InternalAnswers;
+import dev.parley.http.api.cluster.PeerResponse;
 import dev.parley.http.api.cluster.SnapshotOffers.Offer;
 import dev.parley.http.api.cluster.SnapshotResource;
 import dev.parley.store.replica.SnapshotSource.Wanted;
@@ -26,7 +26,6 @@ import java.util.function.LongSupplier;
 
 /** Asks other nodes for their tables. One thread. */
 final class SnapshotClient implements AutoCloseable {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String PATH = "/internal/v1/snapshots";
     private static final Duration CONNECT_WITHIN = Duration.ofSeconds(3);
 
@@ -64,18 +63,21 @@ final class SnapshotClient implements AutoCloseable {
     }
 
     Offer offer(String url, Wanted wanted) throws Refused {
-        byte[] body = send(
+        HttpResponse<byte[]> answer = send(
                 url,
                 "?log=" + wanted.log() + "&above=" + wanted.above(),
                 OFFER_TIMEOUT,
                 request -> request.POST(HttpRequest.BodyPublishers.noBody()));
+        PeerResponse response = identify(answer.statusCode(), answer.body());
+        if (!(response instanceof PeerResponse.Content(JsonNode json))) {
+            throw refusal(response);
+        }
         try {
-            JsonNode json = JSON.readTree(body);
             return new Offer(
                     json.path("id").asText(),
                     json.path("applied").asLong(),
                     Base64.getDecoder().decode(json.path("manifest").asText()));
-        } catch (IOException | IllegalArgumentException unreadable) {
+        } catch (IllegalArgumentException unreadable) {
             throw new Refused("the snapshot offer is malformed: " + unreadable.getMessage());
         }
     }
@@ -108,11 +110,11 @@ final class SnapshotClient implements AutoCloseable {
         }
     }
 
-    private static InputStream bodyOf(HttpURLConnection connection) throws IOException, Refused {
+    private InputStream bodyOf(HttpURLConnection connection) throws IOException, Refused {
         int status = connection.getResponseCode();
         if (status != HttpURLConnection.HTTP_OK) {
             InputStream problem = connection.getErrorStream();
-            throw refusal(status, problem == null ? new byte[0] : problem.readNBytes(PART_BYTES));
+            throw refusal(identify(status, problem == null ? new byte[0] : problem.readNBytes(PART_BYTES)));
         }
         return connection.getInputStream();
     }
@@ -159,16 +161,12 @@ final class SnapshotClient implements AutoCloseable {
         HttpRequest.Builder of(HttpRequest.Builder request);
     }
 
-    private byte[] send(String url, String path, Duration timeout, Method method) throws Refused {
+    private HttpResponse<byte[]> send(String url, String path, Duration timeout, Method method) throws Refused {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(uriOf(url, path)).header(InternalAnswers.SECRET_HEADER, secret);
         try {
-            var answer = WholeAnswer.within(
+            return WholeAnswer.within(
                     timeout, client, method.of(request).build(), HttpResponse.BodyHandlers.ofByteArray());
-            if (answer.statusCode() / 100 != 2) {
-                throw refusal(answer.statusCode(), answer.body());
-            }
-            return answer.body();
         } catch (IOException failure) {
             throw new Refused(String.valueOf(failure));
         } catch (InterruptedException interrupted) {
@@ -181,13 +179,18 @@ final class SnapshotClient implements AutoCloseable {
         return URI.create(peers.url(url) + PATH + path);
     }
 
-    private static Refused refusal(int status, byte[] body) {
-        try {
-            return new Refused(
-                    "HTTP " + status + " " + JSON.readTree(body).path("detail").asText());
-        } catch (IOException noNode) {
-            return new Refused("the response does not come from a Parley node");
-        }
+    private PeerResponse identify(int status, byte[] body) {
+        return PeerResponse.identify(status, body, PeerResponse.withFields("id", "manifest"), secret);
+    }
+
+    private static Refused refusal(PeerResponse response) {
+        return new Refused(
+                switch (response) {
+                    case PeerResponse.NodeProblem(int status, String detail) -> "HTTP " + status + " " + detail;
+                    case PeerResponse.Foreign(String quote) ->
+                        "the response does not come from a Parley node: " + quote;
+                    case PeerResponse.Content offer -> "the source sent an offer instead of a file";
+                });
     }
 
     @Override

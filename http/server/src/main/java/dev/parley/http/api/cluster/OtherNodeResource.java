@@ -35,6 +35,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -159,6 +160,13 @@ public final class OtherNodeResource implements Resource {
         try {
             HttpResponse<byte[]> answer = WholeAnswer.within(
                     ANSWER_WITHIN, client.get(), asking.build(), HttpResponse.BodyHandlers.ofByteArray());
+            // The forwarded routes have no field in common.
+            Predicate<JsonNode> isContent = json -> json.isObject() && !json.isEmpty();
+            if (PeerResponse.identify(answer.statusCode(), answer.body(), isContent, secret)
+                    instanceof PeerResponse.Foreign(String quote)) {
+                Problem silent = unanswered(request, node);
+                throw silent.withDetail(silent.detail() + " Something else at its address sent " + quote + ".");
+            }
             String type = answer.headers().firstValue("Content-Type").orElse(Answer.JSON);
             return Answer.of(answer.statusCode()).body(type, answer.body());
         } catch (ConnectException | HttpConnectTimeoutException unreachable) {

@@ -1,11 +1,13 @@
 package dev.parley.http.api.instance;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.coordination.OnDemandClient;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.http.WholeAnswer;
 import dev.parley.http.api.cluster.InternalAnswers;
+import dev.parley.http.api.cluster.PeerResponse;
 import dev.parley.http.api.instance.InstanceRegistry.Roster;
 import dev.parley.http.fleet.LiveInstances;
 import dev.parley.http.fleet.Sighting;
@@ -27,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /** Asks the nodes of the cluster for the instances that are connected to them. Thread-safe. */
 public final class FleetDirectory {
@@ -156,7 +159,12 @@ public final class FleetDirectory {
                     .build();
             var response =
                     WholeAnswer.within(PEER_TIMEOUT, client.get(), request, HttpResponse.BodyHandlers.ofByteArray());
-            return response.statusCode() == 200 ? Optional.of(JSON.readValue(response.body(), type)) : Optional.empty();
+            Predicate<JsonNode> isContent =
+                    type.isArray() ? JsonNode::isArray : PeerResponse.withFields("byApplication");
+            return PeerResponse.identify(response.statusCode(), response.body(), isContent, internal.secret())
+                            instanceof PeerResponse.Content(JsonNode json)
+                    ? Optional.of(JSON.treeToValue(json, type))
+                    : Optional.empty();
         } catch (IOException | IllegalArgumentException unreachable) {
             return Optional.empty();
         } catch (InterruptedException interrupted) {

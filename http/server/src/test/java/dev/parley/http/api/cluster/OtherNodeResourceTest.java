@@ -45,11 +45,15 @@ final class OtherNodeResourceTest {
         other.createContext("/", exchange -> {
             boolean secret = exchange.getRequestHeaders().containsKey(InternalAnswers.SECRET_HEADER);
             asked.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + (secret ? "" : " without secret"));
-            byte[] body = ANSWERS.get(exchange.getRequestURI().getPath()).getBytes(UTF_8);
+            // Like a node of version 1.0, this one does not know the parameter.
+            boolean refuses = asked.getLast().contains("fold");
+            byte[] body = (refuses
+                            ? "{\"type\":\"urn:parley:problem:unknown-parameter\"}"
+                            : ANSWERS.getOrDefault(exchange.getRequestURI().getPath(), "{}"))
+                    .getBytes(UTF_8);
             exchange.getResponseHeaders().add("Content-Type", "application/json");
             int status = exchange.getRequestMethod().equals("GET") ? 200 : 202;
-            // Like a node of version 1.0, this one does not know the parameter.
-            exchange.sendResponseHeaders(asked.getLast().contains("fold") ? 400 : status, body.length);
+            exchange.sendResponseHeaders(refuses ? 400 : status, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
         });
@@ -75,6 +79,12 @@ final class OtherNodeResourceTest {
             assertEquals(
                     "Set the value a", older.json().at("/entries/0/sentence").asText());
             assertEquals("GET /v1/audit?user=ann&limit=5", asked.getLast());
+
+            HttpReply ofAProxy = server.get("/v1/members/n2/health");
+            assertEquals("not-ready", ofAProxy.problem());
+            assertEquals(
+                    "Node n2 is not responding. Something else at its address sent HTTP 200 \"{}\".",
+                    ofAProxy.json().path("detail").asText());
 
             assertEquals("no-such-member", server.get("/v1/members/n3/load").problem());
             assertEquals("malformed-path", server.get("/v1/members/%2E/load").problem());
