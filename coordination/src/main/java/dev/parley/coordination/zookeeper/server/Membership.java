@@ -42,7 +42,7 @@ public record Membership(long version, List<Peer> voters) {
 
     /** Whether the ensemble began with one voter after a restore or a recovery, and not with all of its listed servers. */
     public boolean beganAlone() {
-        return version >>> 32 >= EPOCHS_SKIPPED;
+        return (version >>> 32) >= EPOCHS_SKIPPED;
     }
 
     /**

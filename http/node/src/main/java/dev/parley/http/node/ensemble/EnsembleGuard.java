@@ -148,8 +148,7 @@ public final class EnsembleGuard {
                     .map(ServerRecord::peer)
                     .toList();
         } catch (IOException | UncheckedIOException unreadable) {
-            // The server's start finds the same problem, and repairs or reports it. The agreed addresses apply
-            // meanwhile.
+            // The server's start finds the same problem, and repairs or reports it.
             return List.of();
         }
     }
