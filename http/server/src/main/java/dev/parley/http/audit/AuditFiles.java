@@ -25,6 +25,8 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The files of a node's audit log: {@code audit.log}, which grows, and before it {@code audit-000001.log} and so on, which are full. Each
@@ -33,6 +35,11 @@ import org.jspecify.annotations.Nullable;
 final class AuditFiles implements AutoCloseable {
     static final int COUNT_MAX = 10;
     static final long BYTES_MAX = 64 << 20;
+
+    private static final Logger LOG = LoggerFactory.getLogger(AuditFiles.class);
+
+    /** A file that cannot be renamed grows to twice its size, during which the renaming is tried this many times. */
+    private static final int RENAME_ATTEMPTS = 16;
 
     private static final String CURRENT = "audit.log";
     private static final Pattern FULL = Pattern.compile("audit-\\d{6}\\.log");
@@ -52,6 +59,7 @@ final class AuditFiles implements AutoCloseable {
         private final FileChannel channel;
         private final GrowingFrontier tree;
         private long bytes;
+        private long nextRenameAtBytes;
 
         Open(String id, FileChannel channel, Frontier tree, long bytes) {
             this.id = id;
@@ -183,7 +191,7 @@ final class AuditFiles implements AutoCloseable {
     /** Appends a line for each entry. @throws IOException when that was not possible; then none of them is there */
     synchronized void append(List<AuditEntry> entries) throws IOException {
         Open open = opened();
-        write(open.bytes < bytesMax ? open : next(open), entries);
+        write(open.bytes < Math.max(bytesMax, open.nextRenameAtBytes) ? open : next(open), entries);
     }
 
     private void write(Open open, List<AuditEntry> entries) throws IOException {
@@ -221,15 +229,37 @@ final class AuditFiles implements AutoCloseable {
     private Open next(Open full) throws IOException {
         AuditRoot former = rootOf(full);
         calls.sync(() -> full.channel.force(true));
-        putAside(directory.resolve(CURRENT));
+        try {
+            putAside(directory.resolve(CURRENT));
+        } catch (IOException failure) {
+            // A file that is gone would take the further lines with it.
+            if (full.bytes >= 2 * bytesMax || !Files.exists(directory.resolve(CURRENT))) {
+                throw failure;
+            }
+            full.nextRenameAtBytes = full.bytes + bytesMax / RENAME_ATTEMPTS;
+            LOG.atWarn()
+                    .addKeyValue("reason", failure)
+                    .log("could not rotate the audit log; continuing in the same file");
+            return full;
+        }
         full.channel.close();
         current = null;
         Open open = begin(Optional.of(former));
-        List<Path> all = in(directory);
-        for (Path old : all.subList(0, Math.max(0, all.size() - COUNT_MAX))) {
-            Files.delete(old);
-        }
+        deleteOldest();
         return open;
+    }
+
+    private void deleteOldest() {
+        try {
+            List<Path> all = in(directory);
+            for (Path old : all.subList(0, Math.max(0, all.size() - COUNT_MAX))) {
+                Files.delete(old);
+            }
+        } catch (IOException failure) {
+            LOG.atWarn()
+                    .addKeyValue("reason", failure)
+                    .log("could not delete an old audit file; retrying at the next rotation");
+        }
     }
 
     private void putAside(Path file) throws IOException {

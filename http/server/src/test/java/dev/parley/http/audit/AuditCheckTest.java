@@ -2,6 +2,7 @@ package dev.parley.http.audit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.http.audit.AuditCheck.Result;
@@ -70,6 +71,30 @@ final class AuditCheckTest {
                 "",
                 AuditOutcome.DONE,
                 "");
+    }
+
+    @Test
+    void anOldFileThatCannotBeDeletedCostsNoLine() throws IOException {
+        Path obstacle = Files.createDirectories(directory.resolve("audit-000000.log/in-the-way"));
+        try (AuditFiles files = files(1)) {
+            append(files, 10, 30);
+            assertTrue(Files.readString(file).contains("orders/30"));
+            Files.delete(obstacle);
+            append(files, 31, 31);
+        }
+        assertEquals(AuditFiles.COUNT_MAX, AuditFiles.in(directory).size());
+    }
+
+    @Test
+    void aFileThatCannotBeRenamedGrowsToTwiceItsSize() throws IOException {
+        // No file of the log has a name with seven digits, so the rotation does not skip that name.
+        Files.copy(file, directory.resolve("audit-999999.log"));
+        Files.createFile(directory.resolve("audit-1000000.log"));
+        try (AuditFiles files = files(Files.size(file))) {
+            append(files, 10, 12);
+            assertTrue(Files.readString(file).contains("orders/12"));
+            assertThrows(IOException.class, () -> append(files, 13, 30));
+        }
     }
 
     private Result check() throws IOException {
