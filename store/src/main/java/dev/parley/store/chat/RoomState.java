@@ -17,6 +17,7 @@ public final class RoomState {
     private final Messages messages;
     private final Coverage coverage;
     private final Coverage forgotten;
+    private final MisdatedRun misdated = new MisdatedRun();
     private ChatId floor = ChatId.LOWEST;
     private long count;
     private long bytes;
@@ -46,6 +47,11 @@ public final class RoomState {
         /** Of who never heard of the room. */
         public static Held nothing() {
             return new Held(ChatId.LOWEST, new Coverage(), new Coverage());
+        }
+
+        /** The messages that the node still has. */
+        public Coverage kept() {
+            return coverage.minus(forgotten);
         }
 
         /** About so large it is when it is written. */
@@ -84,6 +90,7 @@ public final class RoomState {
             return false;
         }
         messages.put(message);
+        misdated.added(message.id());
         count++;
         bytes += message.bytes();
         lastAtMillis = Math.max(lastAtMillis, message.atMillis());
@@ -167,6 +174,20 @@ public final class RoomState {
         return true;
     }
 
+    /** Gives up the messages that have vanished together with damaged tables. */
+    public void recount() {
+        var present = new Coverage();
+        long[] presentBytes = {0};
+        messages.ascending(floor, message -> {
+            present.add(message);
+            presentBytes[0] += message.bytes();
+            return true;
+        });
+        forgotten.addAll(coverage.minus(present));
+        count = present.size();
+        bytes = presentBytes[0];
+    }
+
     /** Whether the room neither holds nor remembers a message. */
     public boolean isBlank() {
         return coverage.numbers().isEmpty();
@@ -194,8 +215,15 @@ public final class RoomState {
     private Optional<ChatId> newestToForget(RoomRetention retention, long nowMillis, long stable) {
         List<ChatId> newest = new ArrayList<>(1);
         long[] left = {count};
+        // Without a majority's time, nowMillis is 0, at which every date lies in the future.
+        boolean mayBeBlocked =
+                nowMillis > retention.ageMillisMax() && lastAtMillis > nowMillis + MisdatedRun.LEAD_MIN_MILLIS;
+        ChatId misdatedUpTo = mayBeBlocked
+                ? misdated.expiredUpTo(messages, floor, nowMillis, retention.ageMillisMax(), stable)
+                : ChatId.LOWEST;
         messages.ascending(floor, message -> {
-            boolean old = message.atMillis() < nowMillis - retention.ageMillisMax();
+            boolean old = message.atMillis() < nowMillis - retention.ageMillisMax()
+                    || !message.id().isAfter(misdatedUpTo);
             boolean goes = (left[0] > retention.countMax() || old)
                     && message.id().stamp() <= stable
                     && count - left[0] < RoomRetention.STEP_MAX;

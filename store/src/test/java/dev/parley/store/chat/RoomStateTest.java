@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.store.chat.Histories.Held;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
@@ -135,6 +137,72 @@ class RoomStateTest {
         assertTrue(room.state.retain(young, latest + 11, Long.MAX_VALUE));
         assertTrue(room.all().stream()
                 .allMatch(message -> message.id().compareTo(all.get(30).id()) > 0));
+    }
+
+    private static long day(long number) {
+        return Duration.ofDays(20_000 + number).toMillis();
+    }
+
+    private static ChatMessage dated(long stamp, long day) {
+        return new ChatMessage("r", new ChatId(stamp, new Author("n1", 1)), stamp, "ann", "x", day(day));
+    }
+
+    private static Held datedOn(long... days) {
+        return Histories.of(LongStream.range(0, days.length)
+                .mapToObj(i -> dated(10 * (i + 1), days[(int) i]))
+                .toList());
+    }
+
+    /** Returns the days of the messages that remain. */
+    private static List<Long> expire(Held room, long today, long stable) {
+        for (int i = 0; i < 10; i++) {
+            room.state.retain(RoomRetention.DEFAULT, day(today), stable);
+        }
+        return room.all().stream()
+                .map(message -> Duration.ofMillis(message.atMillis() - day(0)).toDays())
+                .toList();
+    }
+
+    @Test
+    void aMessageFromAClockThatIsAheadExpiresWithTheNextOne() {
+        Held room = datedOn(0, 365, 2, 365, 365, 3, 365, 50);
+        assertEquals(List.of(365L, 2L, 365L, 365L, 3L, 365L, 50L), expire(room, 91, Long.MAX_VALUE));
+        assertEquals(List.of(365L, 365L, 3L, 365L, 50L), expire(room, 100, 59), "a member may lack the next one");
+        assertEquals(List.of(365L, 50L), expire(room, 100, Long.MAX_VALUE));
+    }
+
+    @Test
+    void aMessageFromAClockThatIsBehindExpiresNoYoungMessage() {
+        assertEquals(List.of(0L, -365L), expire(datedOn(0, -365), 1, Long.MAX_VALUE));
+        assertEquals(List.of(1L, -365L), expire(datedOn(1, -365), 0, Long.MAX_VALUE), "a wrong time zone");
+        assertEquals(List.of(365L, 0L, -365L), expire(datedOn(365, 0, -365), 1, Long.MAX_VALUE));
+    }
+
+    @Test
+    void datesThatWereInTheFutureOnlyForAWrongClockCountAgain() {
+        Held room = datedOn(0, 1, -365);
+        room.state.add(dated(40, 9_000));
+        assertEquals(4, expire(room, -365, Long.MAX_VALUE).size());
+        assertEquals(4, expire(room, 2, Long.MAX_VALUE).size());
+    }
+
+    @Test
+    void aLateYoungMessageAmongMisdatedOnesStays() {
+        Held room = datedOn(365, 365, 0);
+        assertEquals(3, expire(room, 1, Long.MAX_VALUE).size());
+        room.state.add(dated(15, 90));
+        assertEquals(List.of(365L, 90L, 365L, 0L), expire(room, 91, Long.MAX_VALUE));
+    }
+
+    @Test
+    void manyMisdatedMessagesAreReadOnceWhileTheyWait() {
+        Held room = datedOn(
+                LongStream.rangeClosed(0, 2_500).map(i -> i < 2_500 ? 365 : 0).toArray());
+        for (int second = 0; second < 100; second++) {
+            room.state.retain(RoomRetention.DEFAULT, day(1), Long.MAX_VALUE);
+        }
+        assertTrue(room.messages.visited() < 3_000, room.messages.visited() + " messages were visited");
+        assertEquals(List.of(), expire(room, 91, Long.MAX_VALUE));
     }
 
     @Test
