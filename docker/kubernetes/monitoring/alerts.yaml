@@ -47,6 +47,19 @@ spec:
         - alert: ParleyZooKeeperDataDiffers
           expr: increase(parley_zookeeper_digest_mismatches_total[10m]) > 0
           annotations: {summary: "The ZooKeeper server of {{ or $labels.pod $labels.instance }} holds different data than its leader."}
+        - alert: ParleyTablesDamaged
+          # A node with a healthy peer repairs its tables by itself.
+          expr: parley_tables_damaged == 1
+          for: 10m
+          annotations: {summary: "{{ or $labels.pod $labels.instance }} has not repaired its damaged {{ $labels.tables }} tables. Run parley doctor."}
+        - alert: ParleyChatPurgeOverdue
+          expr: parley_chat_purge_overdue == 1
+          annotations: {summary: "Deleted or expired chat messages remain on the disk of {{ or $labels.pod $labels.instance }}. Run parley doctor."}
+        - alert: ParleyClocksDiffer
+          # One clock that is ahead shows on all other nodes. The threshold is that of parley doctor.
+          expr: max by (namespace, job) (parley_clock_behind_seconds) > 10
+          for: 5m
+          annotations: {summary: "The nodes' clocks differ by more than 10 seconds. Run parley doctor."}
         - alert: ParleyLogGrows
           # Nodes up to version 1.3 do not report their log.bytes-max.
           expr: parley_log_live_bytes > parley_log_max_bytes / 2 or (parley_log_live_bytes > 32 * 1024 * 1024 unless parley_log_max_bytes)

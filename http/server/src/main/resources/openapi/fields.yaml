@@ -1044,7 +1044,7 @@ schemas:
     missing: The components that are not working
     failed: The components that have failed
   ChatCopy:
-    state: copying, incomplete, stalled or failed
+    state: copying, incomplete, stalled, failed or unpurged
     missing: The number of messages that the member is known to lack
     waiting_for: The members whose messages it may lack
   HealthFinding:

@@ -11,6 +11,7 @@ import dev.parley.fixture.TestCluster;
 import dev.parley.http.TestPorts;
 import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.node.config.Ports;
+import dev.parley.store.chat.OwnedHistory;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -213,6 +214,51 @@ final class AlertsTest {
             cluster.start(1, cluster.founding(1, 3));
             awaitFiring(server, "ParleyHistoryConflict");
         }
+    }
+
+    @Test
+    void damageThatNoPeerRepairsRaisesAnAlert() throws IOException {
+        try (var cluster = TestCluster.withRoomFor(1, directory).set("storage.scrub-interval", "1s")) {
+            try (var chat = new OwnedHistory(cluster.data(1).resolve("gossip/chat"))) {
+                chat.post("lobby", "x".repeat(5_000));
+                chat.checkpoint(true).close();
+            }
+            Path values = cluster.data(1).resolve("gossip/chat/tables/1.values");
+            byte[] content = Files.readAllBytes(values);
+            content[1_000] ^= 1;
+            Files.write(values, content);
+            cluster.startFounders(1);
+
+            awaitFiring(prometheus("3s", immediateRules(), List.of(cluster.port(1))), "ParleyTablesDamaged");
+        }
+    }
+
+    /** These conditions take too long for real nodes, whose gauges have their own tests. */
+    @Test
+    void onlyLastingDifferencesOfClocksAndOverduePurgesRaiseAlerts() throws IOException {
+        Files.writeString(directory.resolve("rules.yaml"), rules());
+        Files.writeString(directory.resolve("cases.yaml"), """
+                rule_files: [rules.yaml]
+                tests:
+                  - interval: 1m
+                    input_series:
+                      - {series: 'parley_clock_behind_seconds{job="wrong",instance="n1"}', values: 0x9}
+                      - {series: 'parley_clock_behind_seconds{job="wrong",instance="n2"}', values: 11x9}
+                      - {series: 'parley_clock_behind_seconds{job="wrong",instance="n3"}', values: 11x9}
+                      - {series: 'parley_clock_behind_seconds{job="close",instance="n1"}', values: 9x9}
+                      - {series: 'parley_clock_behind_seconds{job="corrected",instance="n1"}', values: 0x5 3600x3}
+                      - {series: 'parley_chat_purge_overdue{job="wrong",instance="n1"}', values: 1x9}
+                      - {series: 'parley_chat_purge_overdue{job="close",instance="n1"}', values: 0x9}
+                    promql_expr_test:
+                      - expr: count by (alertname, job) (ALERTS{alertstate="firing",job!=""})
+                        eval_time: 9m
+                        exp_samples:
+                          - {labels: '{alertname="ParleyClocksDiffer",job="wrong"}', value: 1}
+                          - {labels: '{alertname="ParleyChatPurgeOverdue",job="wrong"}', value: 1}
+                """);
+        String output = ParleyProcess.startOther(directory, "promtool", "test", "rules", "cases.yaml")
+                .output();
+        assertTrue(output.contains("SUCCESS"), output);
     }
 
     private static QuorumPeer zooKeeperFollowerOf(TestCluster cluster) {

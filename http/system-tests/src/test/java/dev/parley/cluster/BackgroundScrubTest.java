@@ -2,6 +2,7 @@ package dev.parley.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.coordination.gossip.chat.ChatConfig;
 import dev.parley.fixture.KvClient;
@@ -48,16 +49,21 @@ final class BackgroundScrubTest {
         damageUntilExists("tables", "tables.damaged-1");
         assertEquals(TEXT, served("GET", "/v1/kv/account", ""));
 
-        damageUntilExists("gossip/chat/tables", "gossip/chat/DAMAGED");
+        // The repair removes the mark of the damage, but the event stays.
+        ParleyProcess.await("damaged chat", () -> {
+            boolean isFound = served("GET", "/v1/events?category=integrity", "").contains("the chat's");
+            if (!isFound) {
+                damageValuesIn("gossip/chat/tables");
+            }
+            return isFound;
+        });
         assertFalse(client.send(cluster.port(1), "GET", ROOM, "").body().contains("balance 9000"));
-        cluster.stop(1);
-        cluster.start(1, cluster.founding(1, 3));
         ParleyProcess.await("message", () -> served("GET", ROOM, "").contains(TEXT));
     }
 
     @Test
     void aFailedBackupStartsAScrubAndASingleNodeKeepsServingItsIntactData() {
-        // Without further flushes, no merge meets the damage.
+        // Without further flushes, no merge finds the damage before the scrub.
         cluster = TestCluster.withRoomFor(1, directory).set("storage.flush-interval", "1h");
         cluster.startFounders(1);
         served("PUT", "/v1/kv/account", TEXT);
@@ -69,6 +75,26 @@ final class BackgroundScrubTest {
         ParleyProcess.await("event", () -> served("GET", "/v1/events?category=integrity", "")
                 .contains("file_damaged"));
         assertEquals("intact", served("GET", "/v1/kv/other", ""));
+    }
+
+    @Test
+    void aSingleNodeKeepsServingAfterAMergeAndARequestedScrubHaveMetDamage() {
+        cluster = TestCluster.withRoomFor(1, directory).set("storage.flush-interval", "100ms");
+        cluster.startFounders(1);
+        served("PUT", "/v1/kv/account", TEXT);
+
+        ParleyProcess.await("a merge", () -> {
+            damageValuesIn("tables");
+            served("PUT", "/v1/kv/other", "intact");
+            return served("GET", "/metrics", "").contains("parley_tables_damaged{tables=\"state\"} 1");
+        });
+        served("POST", "/v1/scrub", "");
+        ParleyProcess.await("a scrub", () -> served("GET", "/v1/scrub", "").contains("\"running\":false"));
+        assertTrue(served("GET", "/v1/scrub", "").contains("unreadable"));
+        served("PUT", "/v1/kv/later", "new");
+        assertEquals("intact", served("GET", "/v1/kv/other", ""));
+        assertTrue(served("GET", "/v1/health", "").contains("degraded"));
+        assertTrue(served("GET", "/v1/diagnosis", "").contains("tables-damaged"));
     }
 
     /** Otherwise, the test would wait half a minute for a flush. */

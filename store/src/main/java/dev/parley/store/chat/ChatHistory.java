@@ -48,7 +48,8 @@ import org.slf4j.LoggerFactory;
  * <pre>
  *   journal-17   what happened since entry 17, see {@link ChatJournal}
  *   tables       a table directory; its manifest names the last entry of the journal that it holds
- *   DAMAGED      something there did not verify; the next start sets the tables aside and keeps their intact pages
+ *   DAMAGED      something there did not verify; unless a repair removes this file, the next start sets the tables aside and keeps
+ *                their intact pages
  *   INCOMPLETE   see {@link IncompleteMark}
  *   PURGED       see {@link ChatPurge}
  * </pre>
@@ -81,6 +82,9 @@ public final class ChatHistory implements AutoCloseable {
     /** What the journal added to rooms at the start, until it stands in their cells, too: a flush makes both durable at once. */
     private final Map<String, RoomState> unwritten = new TreeMap<>();
 
+    /** By the names of their cells, which may have become unreadable when a repair needs them. */
+    private final Map<Bytes, Erasure> erasures = new TreeMap<>();
+
     private long revision;
     private long clock;
     private long clockWritten;
@@ -103,6 +107,10 @@ public final class ChatHistory implements AutoCloseable {
         tables.map().cells(ROOMS, (name, content) -> {
             String room = roomOf(name);
             rooms.put(room, RoomState.decode(content, messages(room)));
+            return true;
+        });
+        tables.map().cells(Bytes.utf8(ERASURES), (name, content) -> {
+            erasures.put(name, Erasure.read(new BinaryReader(content)));
             return true;
         });
         this.liveMessages = rooms.values().stream().mapToLong(RoomState::count).sum();
@@ -226,6 +234,14 @@ public final class ChatHistory implements AutoCloseable {
 
     private TableStore opened(Path place, TableConfig config, Supplier<UUID> freshId) {
         TableStore store = TableStore.open(place, config, background, freshId);
+        try {
+            // The start needs every cell, so damage among them must show while the tables can still be set aside.
+            store.map().cells(Bytes.EMPTY, (name, content) -> true);
+            store.map().cell(CLOCK);
+        } catch (RuntimeException failure) {
+            store.close();
+            throw failure;
+        }
         store.onDamage((of, what) -> damaged(what));
         return store;
     }
@@ -236,9 +252,7 @@ public final class ChatHistory implements AutoCloseable {
         if (Files.exists(directory.resolve(DAMAGED))) {
             return;
         }
-        LOG.atError()
-                .addKeyValue("detail", what)
-                .log("the chat tables are damaged and will be set aside at the next start");
+        LOG.atError().addKeyValue("detail", what).log("the chat tables are damaged and must be repaired");
         try {
             Files.writeString(directory.resolve(DAMAGED), what + "\n");
         } catch (IOException failure) {
@@ -281,6 +295,7 @@ public final class ChatHistory implements AutoCloseable {
             case ChatEntry.Clock(long stamp) -> clock = Math.max(clock, stamp);
             case ChatEntry.Erased(Erasure erasure) -> {
                 tables.map().putCell(cellOf(erasure), erasure.encode());
+                erasures.put(cellOf(erasure), erasure);
                 hasNewErasure = true;
             }
         }
@@ -292,13 +307,11 @@ public final class ChatHistory implements AutoCloseable {
 
     /** The erasures that were written and not forgotten. After a start, the owner must apply them to the rooms again. */
     public List<Erasure> erasures() {
-        List<Erasure> erasures = new ArrayList<>();
-        tables.map()
-                .cells(Bytes.utf8(ERASURES), (name, content) -> erasures.add(Erasure.read(new BinaryReader(content))));
-        return erasures;
+        return List.copyOf(erasures.values());
     }
 
     public void forget(Erasure erasure) {
+        erasures.remove(cellOf(erasure));
         tables.map().removeCell(cellOf(erasure));
     }
 
@@ -327,10 +340,7 @@ public final class ChatHistory implements AutoCloseable {
      */
     public void maintain(Map<String, RoomState> changed, long nowNanos) {
         unwritten.putAll(changed);
-        // A merge of damaged tables would fail, and stop this node's chat.
-        if (!isDamaged) {
-            purge.maintain(nowNanos);
-        }
+        purge.maintain(nowNanos);
         if (hasNewErasure) {
             hasNewErasure = false;
             purge.roomDeleted(nowNanos);
@@ -342,8 +352,7 @@ public final class ChatHistory implements AutoCloseable {
         unwritten.forEach((room, state) -> tables.map().putCell(Bytes.utf8("room/" + room), state.encode()));
         unwritten.clear();
         if (clock != clockWritten) {
-            tables.map().putCell(CLOCK, new BinaryWriter(8).i64(clock).toBytes());
-            clockWritten = clock;
+            writeClock();
         }
         if (removed >= REMOVED_WORTH_A_MERGE) {
             compactTables();
@@ -352,10 +361,18 @@ public final class ChatHistory implements AutoCloseable {
         try {
             tables.maintain(nowNanos);
         } catch (DamagedTables damage) {
-            damaged(String.valueOf(damage.getMessage())); // a merge found it; the next start is to begin anew
+            damaged(String.valueOf(damage.getMessage())); // a flush found it; the next start is to begin anew
             throw damage;
         }
+        if (!isDamaged) {
+            tables.mergeDamage().ifPresent(damage -> damaged(damage.what()));
+        }
         journal.trim(durable());
+    }
+
+    private void writeClock() {
+        tables.map().putCell(CLOCK, new BinaryWriter(8).i64(clock).toBytes());
+        clockWritten = clock;
     }
 
     private long compactTables() {
@@ -377,9 +394,9 @@ public final class ChatHistory implements AutoCloseable {
         }
     }
 
-    /** Whether a read has found damage, which the next start repairs. Any thread. */
-    public boolean isDamaged() {
-        return isDamaged;
+    /** Whether a purge has not succeeded within an hour of its first attempt. Any thread. */
+    public boolean isPurgeOverdue() {
+        return purge.isOverdue();
     }
 
     boolean isPurging() {
@@ -394,6 +411,62 @@ public final class ChatHistory implements AutoCloseable {
     /** Entries up to this one are in tables. */
     long durable() {
         return tables.durable().applied().value();
+    }
+
+    // -- repairing ------------------------------------------------------------------------------------------------
+
+    /** Whether damage has been found, and not repaired yet. Any thread. */
+    public boolean isDamaged() {
+        return isDamaged;
+    }
+
+    /**
+     * After this call, the owner writes every message and cell again, flushes them, and drops the damaged tables.
+     *
+     * @return false if that is not possible yet; see {@link TableStore#isolateTables}
+     */
+    public boolean beginRepair() {
+        // A reader may have reported damage while the previous repair removed the mark.
+        damaged("a repair is due");
+        return tables.isolateTables();
+    }
+
+    /** Writes a message that its room keeps already, so readers see no change. */
+    public void writeAgain(ChatMessage message) {
+        put(message);
+    }
+
+    /**
+     * Writes the cells that belong to no room again, and requests a flush, which includes the rooms of the next {@link #maintain}.
+     *
+     * @return the revision for {@link #isDurable}
+     */
+    public long flushAllCells() {
+        erasures.forEach((cell, erasure) -> tables.map().putCell(cell, erasure.encode()));
+        writeClock();
+        tables.requestFlush();
+        return compactTables();
+    }
+
+    public boolean isDurable(long flushedRevision) {
+        return tables.durable().revision() >= flushedRevision;
+    }
+
+    public void dropDamagedTables() {
+        tables.dropIsolatedTables();
+    }
+
+    public void finishRepair(long nowNanos) {
+        isDamaged = false;
+        try {
+            Files.deleteIfExists(directory.resolve(DAMAGED));
+        } catch (IOException failure) {
+            LOG.atWarn()
+                    .setCause(failure)
+                    .log("could not record the repair, so the next start will salvage the chat tables");
+        }
+        purge.tablesRepaired(nowNanos);
+        LOG.info("repaired the chat tables");
     }
 
     // -- reading --------------------------------------------------------------------------------------------------
@@ -432,7 +505,7 @@ public final class ChatHistory implements AutoCloseable {
         }
     }
 
-    /** Runs a {@link Scrub} of the tables, and returns its first finding. Damaged tables are set aside at the next start. Any thread. */
+    /** Runs a {@link Scrub} of the tables, and returns its first finding. Any thread. */
     public Optional<Scrub.Damage> scrub(IntConsumer pace) {
         try (Checkpoint checkpoint = tables.checkpoint()) {
             Optional<Scrub.Damage> first =
@@ -460,6 +533,15 @@ public final class ChatHistory implements AutoCloseable {
         }
     }
 
+    private void put(ChatMessage message) {
+        revision++;
+        tables.map()
+                .put(
+                        Keyspace.CHAT,
+                        MessageKeys.of(message),
+                        new Version.Live(revision, revision, 1, 0, "", message.encode()));
+    }
+
     /** Of one room in the map; only what belongs to the owner is ever written. */
     private final class Stored implements Messages {
         private final String room;
@@ -472,13 +554,8 @@ public final class ChatHistory implements AutoCloseable {
 
         @Override
         public void put(ChatMessage message) {
-            revision++;
             liveMessages++;
-            tables.map()
-                    .put(
-                            Keyspace.CHAT,
-                            MessageKeys.of(message),
-                            new Version.Live(revision, revision, 1, 0, "", message.encode()));
+            ChatHistory.this.put(message);
         }
 
         @Override
@@ -499,12 +576,18 @@ public final class ChatHistory implements AutoCloseable {
         }
 
         private void scan(KeyRange range, boolean reverse, Visitor visitor) {
-            map.scan(
-                    Keyspace.CHAT,
-                    range,
-                    Long.MAX_VALUE,
-                    reverse,
-                    (key, live) -> visitor.visit(ChatMessage.read(new BinaryReader(live.value()))));
+            try {
+                map.scan(
+                        Keyspace.CHAT,
+                        range,
+                        Long.MAX_VALUE,
+                        reverse,
+                        (key, live) -> visitor.visit(ChatMessage.read(new BinaryReader(live.value()))));
+            } catch (DamagedTables damage) {
+                // Unlike a view, the owner's map reports nothing itself.
+                damaged(String.valueOf(damage.getMessage()));
+                throw damage;
+            }
         }
     }
 

@@ -17,14 +17,15 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
  * What happened in all rooms since their tables were written, appended in groups, durable on return. A few files, each named
- * for the number of its first entry; a start begins a new one. One thread at a time. Every failure of the disk is thrown and
- * ends the journal's use: whether the last group is there is unknown.
+ * for the number of its first entry; a start begins a new one. One thread at a time. A failed write or fsync is thrown and
+ * ends the journal's use: whether the last group is there is unknown. A file that cannot be created or deleted only delays the trimming.
  *
  * <pre>
  *   bytes  of an entry in a file
@@ -59,6 +60,7 @@ public final class ChatJournal implements AutoCloseable {
     private final int damages;
     private FileChannel channel;
     private long next;
+    private Optional<IOException> trimFailure = Optional.empty();
 
     private ChatJournal(Path directory, NavigableMap<Long, Path> files, int damages, long next) throws IOException {
         this.directory = directory;
@@ -67,7 +69,7 @@ public final class ChatJournal implements AutoCloseable {
         this.files = files;
         this.damages = damages;
         this.next = next;
-        this.channel = begin();
+        this.channel = begin(create());
     }
 
     /**
@@ -124,13 +126,19 @@ public final class ChatJournal implements AutoCloseable {
         return files;
     }
 
-    private FileChannel begin() throws IOException {
-        Path file = directory.resolve(PREFIX + next);
-        FileChannel fresh = fullDisk.repeat(() -> FileChannel.open(
-                file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING));
+    private Path nextFile() {
+        return directory.resolve(PREFIX + next);
+    }
+
+    private FileChannel create() throws IOException {
+        return fullDisk.repeat(() -> FileChannel.open(
+                nextFile(), StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING));
+    }
+
+    private FileChannel begin(FileChannel fresh) throws IOException {
         calls.sync(() -> fresh.force(true));
         DurableDirectories.force(directory);
-        files.put(next, file);
+        files.put(next, nextFile());
         return fresh;
     }
 
@@ -157,12 +165,24 @@ public final class ChatJournal implements AutoCloseable {
         }
     }
 
-    /** Continues in a new file, so that all entries so far can be trimmed. */
-    void rotate() throws IOException {
-        if (channel.position() > 0) {
-            channel.close();
-            channel = begin();
+    /**
+     * Continues in a new file, so that all entries so far can be trimmed.
+     *
+     * @return why that file could not be created, in which case the present one stays in use
+     */
+    Optional<IOException> rotate() throws IOException {
+        if (channel.position() == 0) {
+            return Optional.empty();
         }
+        FileChannel fresh;
+        try {
+            fresh = create();
+        } catch (IOException failure) {
+            return Optional.of(failure);
+        }
+        channel.close();
+        channel = begin(fresh);
+        return Optional.empty();
     }
 
     private void write(List<ChatEntry> group) throws IOException {
@@ -180,11 +200,18 @@ public final class ChatJournal implements AutoCloseable {
     public void trim(long index) {
         try {
             while (files.size() > 1 && files.higherKey(files.firstKey()) <= index + 1) {
-                Files.delete(files.pollFirstEntry().getValue());
+                Files.deleteIfExists(files.firstEntry().getValue());
+                files.pollFirstEntry();
             }
+            trimFailure = Optional.empty();
         } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
+            trimFailure = Optional.of(failure);
         }
+    }
+
+    /** Why the last {@link #trim} has left a file behind. */
+    Optional<IOException> trimFailure() {
+        return trimFailure;
     }
 
     /** A full disk is a failure like any other from now on. Any thread. */

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Takes the text of deleted and expired messages out of the journal, the tables, and the tables that were set aside, whenever the
- * {@link PurgeSchedule} says so. Confined to the history's owner.
+ * {@link PurgeSchedule} says so. A purge that fails is repeated later. Confined to the history's owner.
  *
  * <p>The tables are rewritten only if a message has been removed since their last rewrite, which the file {@code PURGED} records. Losing
  * that file costs one needless rewrite.
@@ -42,6 +42,8 @@ final class ChatPurge {
     private final PurgeSchedule schedule = new PurgeSchedule();
     private Optional<Rewrite> rewrite = Optional.empty();
     private boolean isFirst = true;
+    private boolean hasAttemptFailed;
+    private volatile boolean isOverdue;
 
     /** @param wasSalvaged whether this start has set tables aside; they outlast the first purge, so that an operator can save them */
     ChatPurge(Path directory, TableStore tables, ChatJournal journal, Removals removals, boolean wasSalvaged) {
@@ -59,15 +61,26 @@ final class ChatPurge {
         }
     }
 
+    void tablesRepaired(long nowNanos) {
+        schedule.repaired(nowNanos);
+    }
+
     void maintain(long nowNanos) {
         if (rewrite.isPresent() && rewrite.get().result().isDone()) {
             finish(rewrite.get(), nowNanos);
             rewrite = Optional.empty();
+            endAttempt(nowNanos);
         }
         if (rewrite.isEmpty() && schedule.isDue(nowNanos)) {
             schedule.began(nowNanos);
             begin(nowNanos);
         }
+        isOverdue = schedule.isOverdue(nowNanos);
+    }
+
+    /** Any thread. */
+    boolean isOverdue() {
+        return isOverdue;
     }
 
     boolean isRewriting() {
@@ -75,11 +88,12 @@ final class ChatPurge {
     }
 
     private void begin(long nowNanos) {
+        hasAttemptFailed = false;
         try {
             // The journal also has messages that arrived after their deletion or expiry, and never reached the tables.
             // The start has just begun a new file.
             if (!isFirst) {
-                journal.rotate();
+                journal.rotate().ifPresent(failure -> postpone(failure.toString(), nowNanos));
             }
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
@@ -95,6 +109,15 @@ final class ChatPurge {
         if (removals.mark() > 0 && !isPurged()) {
             CompletableFuture<Boolean> result = tables.rewrite(removals.compact());
             rewrite = Optional.of(new Rewrite(state(), result));
+        } else {
+            endAttempt(nowNanos);
+        }
+    }
+
+    private void endAttempt(long nowNanos) {
+        journal.trimFailure().ifPresent(failure -> postpone(failure.toString(), nowNanos));
+        if (!hasAttemptFailed) {
+            schedule.finished();
         }
     }
 
@@ -112,7 +135,7 @@ final class ChatPurge {
 
     private void finish(Rewrite finished, long nowNanos) {
         if (!finished.result().join()) {
-            postpone("the disk has no room for a second copy of the chat tables", nowNanos);
+            postpone("the chat tables are damaged, or their second copy cannot be written to the disk", nowNanos);
             return;
         }
         try {
@@ -123,6 +146,7 @@ final class ChatPurge {
     }
 
     private void postpone(String reason, long nowNanos) {
+        hasAttemptFailed = true;
         schedule.failed(nowNanos);
         LOG.atWarn()
                 .addKeyValue("reason", reason)

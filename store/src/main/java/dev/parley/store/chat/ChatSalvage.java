@@ -45,14 +45,15 @@ final class ChatSalvage {
     /** @return how many pages, values and whole files were skipped */
     static int messages(Path tables, Consumer<List<ChatMessage>> groups) {
         List<ChatMessage> group = new ArrayList<>();
-        // Newer versions come first, so a deletion is known before the message that it deletes.
+        // Newer versions come first, so a deletion is known before the message that it deletes. After an
+        // unfinished repair, the tables have that message twice.
         Set<Long> deleted = new HashSet<>();
         int skipped = TableSalvage.read(tables, new IntactPages.Visitor() {
             @Override
             public void version(Key key, Version version) {
                 if (!(version instanceof Version.Live live)) {
                     deleted.add(fingerprint(key));
-                } else if (!deleted.remove(fingerprint(key))) {
+                } else if (!deleted.contains(fingerprint(key))) {
                     group.add(ChatMessage.read(new BinaryReader(live.value())));
                 }
                 if (group.size() == GROUP_MAX) {

@@ -13,8 +13,13 @@ final class PurgeSchedule {
     private static final Duration DELAY_MIN = Duration.ofSeconds(10);
     private static final Duration DELAY_MAX = Duration.ofHours(1);
     private static final long BYTES_PER_SECOND_OF_DELAY = 200_000;
+    private static final Duration FIRST_RETRY_DELAY = Duration.ofMinutes(1);
+
+    /** Several attempts fit into this time, so that a passing failure alerts nobody. */
+    private static final Duration OVERDUE_AFTER = Duration.ofHours(1);
 
     private OptionalLong dueNanos = OptionalLong.empty();
+    private OptionalLong unfinishedSinceNanos = OptionalLong.empty();
 
     boolean isDue(long nowNanos) {
         return dueNanos.isEmpty() || nowNanos - dueNanos.getAsLong() >= 0;
@@ -22,6 +27,24 @@ final class PurgeSchedule {
 
     void began(long nowNanos) {
         dueNanos = OptionalLong.of(nowNanos + INTERVAL.toNanos());
+        unfinishedSinceNanos = OptionalLong.of(unfinishedSinceNanos.orElse(nowNanos));
+    }
+
+    void finished() {
+        unfinishedSinceNanos = OptionalLong.empty();
+    }
+
+    boolean isOverdue(long nowNanos) {
+        return unfinishedNanos(nowNanos) >= OVERDUE_AFTER.toNanos();
+    }
+
+    private long unfinishedNanos(long nowNanos) {
+        return nowNanos - unfinishedSinceNanos.orElse(nowNanos);
+    }
+
+    /** The cause of earlier failures is gone. */
+    void repaired(long nowNanos) {
+        dueWithin(Duration.ZERO, nowNanos);
     }
 
     void roomDeleted(long nowNanos, long historyBytes) {
@@ -30,8 +53,10 @@ final class PurgeSchedule {
         dueWithin(Duration.ofSeconds(seconds), nowNanos);
     }
 
+    /** The delays double, because each attempt may rewrite most of the history. */
     void failed(long nowNanos) {
-        dueWithin(DELAY_MAX, nowNanos);
+        long delay = Math.clamp(unfinishedNanos(nowNanos), FIRST_RETRY_DELAY.toNanos(), DELAY_MAX.toNanos());
+        dueWithin(Duration.ofNanos(delay), nowNanos);
     }
 
     private void dueWithin(Duration delay, long nowNanos) {

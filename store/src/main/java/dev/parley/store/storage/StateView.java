@@ -31,6 +31,12 @@ public interface StateView extends MapView, AutoCloseable {
         return position().revision();
     }
 
+    /**
+     * From now on, a read of this view that meets damage only throws, and the node does not give up its tables. This suits optional work
+     * on a single node, which would otherwise stop serving for good.
+     */
+    default void keepTablesOnDamage() {}
+
     @Override
     void close();
 }

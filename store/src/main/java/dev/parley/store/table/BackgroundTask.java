@@ -33,6 +33,11 @@ final class BackgroundTask<T> {
         return result.isDone();
     }
 
+    /** Waits for its end, and leaves any failure to {@link #result}. */
+    void await() {
+        result.handle((value, failure) -> true).join();
+    }
+
     /** Waits for it. @throws RuntimeException what the work threw */
     T result() {
         try {

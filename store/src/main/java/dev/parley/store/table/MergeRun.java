@@ -1,5 +1,6 @@
 package dev.parley.store.table;
 
+import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.table.file.Disk;
 import dev.parley.store.table.file.StoredValue;
 import dev.parley.store.table.file.Table;
@@ -32,7 +33,7 @@ record MergeRun(
     }
 
     Merged run() {
-        Optional<Table> merged = write().map(info -> Table.open(disk, info));
+        Optional<Table> merged = write().map(this::open);
         try {
             List<TableInfo> infos = tables.stream().map(Table::info).toList();
             catalog.commit(manifest -> manifest.withMerged(infos, merged.map(Table::info)));
@@ -44,10 +45,25 @@ record MergeRun(
         return new Merged(tables, merged);
     }
 
+    private Table open(TableInfo info) {
+        try {
+            return Table.open(disk, info);
+        } catch (StoreFailure failure) {
+            catalog.discard(info);
+            throw failure;
+        }
+    }
+
     private Optional<TableInfo> write() {
         long subjectsMax =
                 tables.stream().mapToLong(table -> table.info().subjects()).sum();
         try (TableWriter writer = new TableWriter(disk, catalog.nextNumber(), spillBytes, subjectsMax, afterPage)) {
+            return write(writer);
+        }
+    }
+
+    private Optional<TableInfo> write(TableWriter writer) {
+        try {
             new MergeScan(tables, retention, stopped).run(new MergeScan.Visitor() {
                 @Override
                 public void kept(byte[] key, StoredValue stored, Table table) {
@@ -62,6 +78,14 @@ record MergeRun(
                 return Optional.empty();
             }
             return Optional.of(writer.finish());
+        } catch (StoreFailure failure) {
+            // The store goes on, so the files of repeated attempts would fill the disk.
+            try {
+                writer.discard();
+            } catch (StoreFailure alsoFailed) {
+                failure.addSuppressed(alsoFailed);
+            }
+            throw failure;
         }
     }
 }

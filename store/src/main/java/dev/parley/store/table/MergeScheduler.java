@@ -1,8 +1,11 @@
 package dev.parley.store.table;
 
+import dev.parley.store.storage.DamagedTables;
+import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.table.MergeRun.Merged;
 import dev.parley.store.table.file.Disk;
 import dev.parley.store.table.file.Table;
+import dev.parley.store.table.file.TableInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +17,9 @@ import java.util.function.Consumer;
 /**
  * Merges the tables of one directory in the background, so that reads have few to search: one ordinary merge at a time,
  * and beside it the {@linkplain Reclaimer merge that a compaction calls for}. Confined to the owner thread.
+ *
+ * <p>A merge that fails is repeated later. Damage lasts, however, so the tables of a merge that meets it are <i>isolated</i>, together with
+ * all older ones. They are still read, but only newer tables are merged, which keeps the number of tables bounded.
  */
 final class MergeScheduler {
     private final Disk disk;
@@ -25,6 +31,7 @@ final class MergeScheduler {
     private final MergeReservation reservation;
     private final Reclaimer reclaimer;
     private final MergeThrottle throttle;
+    private final MergeFailures failures = new MergeFailures();
 
     /** Polled by merges under way, on their own threads. */
     private final AtomicBoolean stopped = new AtomicBoolean();
@@ -35,6 +42,10 @@ final class MergeScheduler {
     private long durableCompaction;
     private Optional<Rewrite> rewriteWanted = Optional.empty();
     private Optional<Rewrite> rewriting = Optional.empty();
+    private Optional<Table> newestIsolated = Optional.empty();
+
+    /** The tables of the last {@link #isolateAll}. Tables that a failed merge isolates later may hold the owner's copies. */
+    private List<Table> toDrop = List.of();
 
     private record Rewrite(long compactionRevision, CompletableFuture<Boolean> result) {}
 
@@ -61,13 +72,18 @@ final class MergeScheduler {
         this.throttle = new MergeThrottle(config.tablesMax());
         this.reservation = new MergeReservation(disk);
         this.reclaimer = new Reclaimer(
-                disk, catalog, reservation, config.spillBytes(), background, stopped::get, maintenanceLock);
+                disk, catalog, reservation, config.spillBytes(), background, stopped::get, maintenanceLock, failures);
         this.durableCompaction = Reclaimer.durableCompaction(tables);
     }
 
     /** A flush or a merge has changed the tables, or a flush has begun: a merge may be due, or find space, by now. */
     void layersReplaced(Layers layers) {
-        durableCompaction = Reclaimer.durableCompaction(layers.tables());
+        try {
+            durableCompaction = Reclaimer.durableCompaction(layers.tables());
+        } catch (DamagedTables damage) {
+            // With the earlier revision, merges merely keep more history.
+            failures.add(damage);
+        }
         mergeMayBeDue = true;
     }
 
@@ -79,13 +95,13 @@ final class MergeScheduler {
     /** Blocks until the ordinary merge under way has ended. */
     void awaitFinished() {
         throttle.lift();
-        merging.ifPresent(BackgroundTask::result);
+        merging.ifPresent(BackgroundTask::await);
     }
 
-    /** Puts the result of a finished merge in the place of its tables. @throws RuntimeException when the merge failed */
+    /** Puts the result of a finished merge in the place of its tables. */
     void collectFinished() {
         if (merging.isPresent() && merging.get().isDone()) {
-            Optional<Merged> merged = merging.get().result();
+            Optional<Merged> merged = resultOf(merging.get());
             merging = Optional.empty();
             merged.ifPresent(this::replaceMerged);
             releaseHeld();
@@ -94,7 +110,55 @@ final class MergeScheduler {
         }
     }
 
-    /** The same for a merge of the reclaimer. */
+    private Optional<Merged> resultOf(BackgroundTask<Optional<Merged>> finished) {
+        try {
+            return finished.result();
+        } catch (StoreFailure failure) {
+            failures.add(failure);
+            if (failure instanceof DamagedTables) {
+                newestIsolated = Optional.of(heldForMerge.getFirst());
+            }
+            mergeMayBeDue = true;
+            return Optional.empty();
+        }
+    }
+
+    /** Any thread. */
+    Optional<String> damage() {
+        return failures.damage();
+    }
+
+    /** See {@link TableStore#isolateTables}. */
+    boolean isolateAll() {
+        List<Table> tables = state.layers().tables();
+        long bytes =
+                tables.stream().mapToLong(table -> table.info().totalBytes()).sum();
+        if (merging.isPresent()
+                || reclaimer.others(tables).size() < tables.size()
+                || disk.freeBytes() - bytes < config.reserveBytes()) {
+            return false;
+        }
+        newestIsolated = tables.stream().findFirst();
+        toDrop = tables;
+        return true;
+    }
+
+    /** See {@link TableStore#dropIsolatedTables}. */
+    void dropIsolated() {
+        if (!toDrop.isEmpty()) {
+            List<TableInfo> infos = toDrop.stream().map(Table::info).toList();
+            catalog.commit(manifest -> manifest.withMerged(infos, Optional.empty()));
+            toDrop.forEach(table -> table.replaced(catalog::discard));
+            newestIsolated = newestIsolated.filter(table -> !toDrop.contains(table));
+            replaceMerged(new Merged(toDrop, Optional.empty()));
+            toDrop = List.of();
+        }
+        if (newestIsolated.isEmpty()) {
+            failures.forgetDamage();
+        }
+    }
+
+    /** Like {@link #collectFinished}, for a merge of the reclaimer. */
     void collectReclaimed(long nowNanos) {
         reclaimer.collectSampled();
         reclaimer.collectFinished(nowNanos).ifPresent(this::replaceMerged);
@@ -114,14 +178,25 @@ final class MergeScheduler {
     void startIfDue(long nowNanos) {
         throttle.observe(
                 nowNanos, state.position().revision(), state.layers().tables().size());
+        boolean isIntact = newestIsolated.isEmpty() && failures.damage().isEmpty();
+        boolean isPaused = failures.isPaused(nowNanos);
+        if (!isIntact || isPaused) {
+            reclaimer.withdrawRequest();
+        }
+        if (!isIntact) {
+            rewriteWanted.ifPresent(rewrite -> rewrite.result().complete(false));
+            rewriteWanted = Optional.empty();
+        }
         if (merging.isEmpty() && isRewriteDue()) {
             rewriting = rewriteWanted;
             rewriteWanted = Optional.empty();
             List<Table> tables = state.layers().tables();
             start(tables, new MergePlan(0, tables.size()));
         }
-        if (merging.isEmpty()) {
-            reclaimer.startIfDue(state.layers().tables(), durableCompaction, nowNanos);
+        if (merging.isEmpty() && !isPaused) {
+            if (isIntact) {
+                reclaimer.startIfDue(state.layers().tables(), durableCompaction, nowNanos);
+            }
             if (mergeMayBeDue) {
                 mergeMayBeDue = false;
                 startPlanned();
@@ -146,6 +221,7 @@ final class MergeScheduler {
     private void startPlanned() {
         List<Table> tables = state.layers().tables();
         List<Long> sizes = reclaimer.others(tables).stream()
+                .limit(newestIsolated.map(tables::indexOf).orElse(tables.size()))
                 .map(table -> table.info().totalBytes())
                 .toList();
         long newestValuesBytes = tables.isEmpty() ? 0 : tables.getFirst().info().valuesBytes();

@@ -4,12 +4,13 @@ import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.table.file.Disk;
 import dev.parley.store.table.file.Table;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
  * A table directory in use, and the work in the background that writes to it. A snapshot that is installed brings
- * another one. Confined to the owner thread, except for {@link #catalog} and {@link #requestFlush}.
+ * another one. Confined to the owner thread, except for {@link #catalog}, {@link #mergeDamage} and {@link #requestFlush}.
  */
 final class OpenDirectory {
     private final Disk disk;
@@ -61,6 +62,18 @@ final class OpenDirectory {
     CompletableFuture<Boolean> rewrite(long compactionRevision) {
         flushes.request();
         return merges.rewrite(compactionRevision);
+    }
+
+    Optional<FoundDamage> mergeDamage() {
+        return merges.damage().map(what -> new FoundDamage(catalog.manifest().store(), what));
+    }
+
+    boolean isolateTables() {
+        return merges.isolateAll();
+    }
+
+    void dropIsolatedTables() {
+        merges.dropIsolated();
     }
 
     void requestFlush() {

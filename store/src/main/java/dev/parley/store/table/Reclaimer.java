@@ -1,5 +1,6 @@
 package dev.parley.store.table;
 
+import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.table.MaintenanceLock.Permit;
 import dev.parley.store.table.MaintenanceLock.State;
 import dev.parley.store.table.MergeRun.Merged;
@@ -43,6 +44,7 @@ final class Reclaimer {
     private final Executor background;
     private final BooleanSupplier stopped;
     private final MaintenanceLock maintenanceLock;
+    private final MergeFailures failures;
     private Optional<CompletableFuture<Optional<Permit>>> requested = Optional.empty();
     private Permit permit = Permit.FREE;
     private Optional<BackgroundTask<Optional<Merged>>> task = Optional.empty();
@@ -76,7 +78,8 @@ final class Reclaimer {
             int spillBytes,
             Executor background,
             BooleanSupplier stopped,
-            MaintenanceLock maintenanceLock) {
+            MaintenanceLock maintenanceLock,
+            MergeFailures failures) {
         this.disk = disk;
         this.catalog = catalog;
         this.reservation = reservation;
@@ -84,6 +87,7 @@ final class Reclaimer {
         this.background = background;
         this.stopped = stopped;
         this.maintenanceLock = maintenanceLock;
+        this.failures = failures;
     }
 
     /** The compaction revision that would still be known after a crash. @param all newest first */
@@ -170,7 +174,7 @@ final class Reclaimer {
             return Optional.empty(); // A scan leaves nothing behind. A merge that has begun goes on without the permit.
         }
         // An ordinary merge may have dropped the history while this node waited for its turn.
-        if (!exact.isNearlyWorthAMerge()) {
+        if (chosen.isEmpty() || !exact.isNearlyWorthAMerge()) {
             return Optional.empty();
         }
         MergeRun run = new MergeRun(
@@ -181,10 +185,19 @@ final class Reclaimer {
         return merged;
     }
 
-    /** @throws dev.parley.store.storage.StoreFailure when the sampling failed */
+    private <T> Optional<T> resultOf(BackgroundTask<Optional<T>> finished) {
+        try {
+            return finished.result();
+        } catch (StoreFailure failure) {
+            failures.add(failure);
+            sampledUpTo = 0;
+            return Optional.empty();
+        }
+    }
+
     void collectSampled() {
         if (sampling.isPresent() && sampling.get().isDone()) {
-            due = sampling.get().result();
+            due = resultOf(sampling.get());
             endSampling();
         }
     }
@@ -195,16 +208,12 @@ final class Reclaimer {
         heldForSampling = List.of();
     }
 
-    /**
-     * Takes the result of a merge that has finished, once.
-     *
-     * @throws dev.parley.store.storage.StoreFailure when it failed
-     */
+    /** Takes the result of a merge that has finished, once. */
     Optional<Merged> collectFinished(long nowNanos) {
         if (task.isEmpty() || !task.get().isDone()) {
             return Optional.empty();
         }
-        Optional<Merged> merged = task.get().result();
+        Optional<Merged> merged = resultOf(task.get());
         task = Optional.empty();
         if (merged.isEmpty() && permit.state() == State.LOST) {
             sampledUpTo = 0; // The scan may have been cancelled, so it is due again.
@@ -229,7 +238,13 @@ final class Reclaimer {
         task.ifPresent(running -> running.abandon(merged -> merged.ifPresent(Merged::discard)));
         task = Optional.empty();
         permit.close();
-        requested.ifPresent(answer -> answer.thenAccept(granted -> granted.ifPresent(Permit::close)));
+        withdrawRequest();
         releaseTables();
+    }
+
+    /** Call this while no merge may start, because an unused permit would keep the other nodes from reclaiming. */
+    void withdrawRequest() {
+        requested.ifPresent(answer -> answer.thenAccept(granted -> granted.ifPresent(Permit::close)));
+        requested = Optional.empty();
     }
 }

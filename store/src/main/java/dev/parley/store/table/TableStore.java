@@ -230,10 +230,29 @@ public final class TableStore implements StateStore {
      * rewrite at a time.
      *
      * @param compactionRevision positive; the compaction must be published before the next {@link #maintain}
-     * @return completed by a later {@link #maintain}, with false if the disk has no room for the merge
+     * @return completed by a later {@link #maintain}, with false if the merge failed, or the disk has no room for it
      */
     public CompletableFuture<Boolean> rewrite(long compactionRevision) {
         return inUse.rewrite(compactionRevision);
+    }
+
+    /** Damage that a merge has met. The store goes on, and leaves it to its user to replace the tables. Any thread. */
+    public Optional<FoundDamage> mergeDamage() {
+        return inUse.mergeDamage();
+    }
+
+    /**
+     * Keeps all present tables out of merges, so that the owner can write their contents again, and then drop them.
+     *
+     * @return false, without any effect, while a merge is running or the disk has no room for a second copy
+     */
+    public boolean isolateTables() {
+        return inUse.isolateTables();
+    }
+
+    /** Deletes the tables of the last {@link #isolateTables}. Everything that must remain of them has to be durable in newer tables. */
+    public void dropIsolatedTables() {
+        inUse.dropIsolatedTables();
     }
 
     @Override

@@ -30,8 +30,8 @@ final class TableView implements StateView {
     private final LayeredMap map;
     private final SpanCounts counts;
     private final RangeChanges changes;
-    private final Consumer<String> damaged;
     private final AtomicBoolean closed = new AtomicBoolean();
+    private Consumer<String> damaged;
 
     /**
      * Takes over a hold on {@code layers}.
@@ -87,6 +87,11 @@ final class TableView implements StateView {
     @Override
     public long processesUnchangedSince() {
         return processesUnchangedSince;
+    }
+
+    @Override
+    public void keepTablesOnDamage() {
+        damaged = damage -> {};
     }
 
     private <T> T read(Function<LayeredMap, T> reading) {

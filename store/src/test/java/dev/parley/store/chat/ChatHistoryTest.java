@@ -276,6 +276,26 @@ class ChatHistoryTest {
         }
     }
 
+    /** A room with many authors has a cell that is large enough for a value file, which is not read when a table is opened. */
+    @Test
+    void aDamagedRecordOfARoomDoesNotPreventTheStart() throws IOException {
+        List<ChatMessage> posted = LongStream.rangeClosed(1, 200)
+                .mapToObj(n -> new ChatMessage("r", new ChatId(n, new Author("n1", n)), 1, "ann", "x", 1))
+                .toList();
+        try (ChatHistory history = open(EAGER)) {
+            post(history, posted);
+            flushAll(history);
+        }
+        Path values = directory.resolve("tables/1.values");
+        byte[] content = Files.readAllBytes(values);
+        content[100] ^= 1;
+        Files.write(values, content);
+
+        try (ChatHistory history = open(NEVER)) {
+            assertEquals(posted, shown(history));
+        }
+    }
+
     @Test
     void salvagingTheTablesBringsNoErasedMessageBack() throws IOException {
         var author = new Author("n2", 1);

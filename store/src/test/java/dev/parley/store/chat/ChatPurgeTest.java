@@ -184,6 +184,66 @@ final class ChatPurgeTest {
         assertEquals("acknowledged", chat.texts("later").getLast());
     }
 
+    /** A directory takes the name of the file that the purge needs. */
+    private Path block(String file) throws IOException {
+        Files.deleteIfExists(directory.resolve(file));
+        return Files.createDirectories(directory.resolve(file).resolve("in-the-way"));
+    }
+
+    private static void unblock(Path obstacle) throws IOException {
+        Files.delete(obstacle);
+        Files.delete(obstacle.getParent());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"journal-1", "journal-304", "tables/3.table", "PURGED"})
+    void aPassingFailureOnlyPostponesThePurge(String file) throws IOException {
+        chat.delete("private");
+        Path obstacle = block(file);
+        chat.pass(Duration.ofSeconds(10));
+        chat.post("other", "the chat goes on");
+        unblock(obstacle);
+
+        chat.flush();
+        chat.pass(Duration.ofMinutes(1));
+        chat.flush();
+        assertGone(SECRET);
+        chat.pass(Duration.ofHours(2));
+        assertFalse(chat.history().isPurgeOverdue());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"journal-1", "PURGED"})
+    void aPurgeThatFailsForAnHourIsOverdueUntilItSucceeds(String file) throws IOException {
+        chat.delete("private");
+        Path obstacle = block(file);
+        chat.pass(Duration.ofSeconds(10));
+        chat.pass(Duration.ofMinutes(59));
+        assertFalse(chat.history().isPurgeOverdue());
+        chat.pass(Duration.ofMinutes(1));
+        assertTrue(chat.history().isPurgeOverdue());
+
+        unblock(obstacle);
+        chat.flush();
+        chat.pass(Duration.ofHours(1));
+        assertFalse(chat.history().isPurgeOverdue());
+    }
+
+    @Test
+    void aSalvageDuringARepairBringsNoDeletedMessageBack() throws IOException {
+        assertTrue(chat.history().beginRepair());
+        List<ChatMessage> copies = new ArrayList<>();
+        chat.history().messages("private").ascending(ChatId.LOWEST, copies::add);
+        copies.forEach(chat.history()::writeAgain);
+        chat.delete("private");
+        chat.history().erasures().forEach(chat.history()::forget);
+        chat.pass(DAY);
+        chat.flush();
+
+        restart();
+        assertEquals(List.of(), chat.texts("private"));
+    }
+
     @Test
     void constantDeletionsRewriteALargeHistoryOnceAnHour() {
         var schedule = new PurgeSchedule();

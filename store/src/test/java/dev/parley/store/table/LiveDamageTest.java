@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
@@ -115,6 +116,12 @@ final class LiveDamageTest {
                 write(store, ENTRIES_BEFORE + 1, ENTRIES_BEFORE + ENTRIES_AFTER);
             } catch (DamagedTables found) {
                 assertTrue(found.getMessage().startsWith(file), what + ": " + found.getMessage());
+                return;
+            }
+            Optional<FoundDamage> found = store.mergeDamage();
+            if (found.isPresent()) {
+                assertTrue(found.get().what().startsWith(file), what + ": " + found.get());
+                readsEverything(store);
                 return;
             }
             assertFalse(disk.list().contains(file), what + ": the file was not merged");

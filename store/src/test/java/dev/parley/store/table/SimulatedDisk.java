@@ -39,6 +39,7 @@ public final class SimulatedDisk implements Disk {
     private final BlockCache cache;
     private long freeBytes = Long.MAX_VALUE;
     private int stepsUntilCrash = Integer.MAX_VALUE;
+    private int stepsUntilFailure = -1;
 
     public SimulatedDisk() {
         this(256 << 10);
@@ -52,7 +53,15 @@ public final class SimulatedDisk implements Disk {
         stepsUntilCrash = steps;
     }
 
+    /** One step fails, and the disk works again afterwards. */
+    void failOnceAfter(int steps) {
+        stepsUntilFailure = steps;
+    }
+
     private void step() {
+        if (stepsUntilFailure >= 0 && stepsUntilFailure-- == 0) {
+            throw new StoreFailure("a simulated failure");
+        }
         if (--stepsUntilCrash < 0) {
             stepsUntilCrash = 0;
             throw new Crash();

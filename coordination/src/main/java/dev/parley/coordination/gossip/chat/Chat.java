@@ -56,6 +56,7 @@ public final class Chat implements AutoCloseable {
     private final Map<String, Long> sequences = new HashMap<>();
     private final Rooms rooms;
     private final ChatHistory history;
+    private final TableRepair tableRepair;
     private final HistoryWriter writer;
     private final ChatHealth health;
     private final ChatReplication links;
@@ -86,11 +87,13 @@ public final class Chat implements AutoCloseable {
         this.time = new MajorityTime(mesh::peers, nanos, epochMillis);
         this.rooms = new Rooms(history);
         this.history = history;
+        this.tableRepair = new TableRepair(history, rooms);
         this.writer = new HistoryWriter(history, clock, this::maintain);
         this.deletions =
                 new Deletions(mesh, DELETIONS_SERVICE, CountedLimit.ROOM_DELETIONS, new Eraser(history), nanos);
-        this.health = new ChatHealth(mesh, cluster, rooms, mark, writer::hasFailed);
-        this.links = new ChatReplication(mesh, cluster, self, clock, time, rooms, writer, deletions, health);
+        this.health = new ChatHealth(mesh, cluster, rooms, mark, history, writer, time);
+        this.links =
+                new ChatReplication(mesh, cluster, self, clock, time, rooms, tableRepair, writer, deletions, health);
         this.settleAtNanos = nanos.getAsLong() + RETAIN_EVERY.toNanos();
         this.retainAtNanos = nanos.getAsLong() + config.patience().toNanos();
     }
@@ -150,7 +153,11 @@ public final class Chat implements AutoCloseable {
                 rooms.removeBlank();
             }
         }
+        tableRepair.advance(now);
         rooms.maintain(now);
+        if (tableRepair.isScanning()) {
+            writer.wake();
+        }
     }
 
     // -- posting ------------------------------------------------------------------------------------------------------
@@ -185,6 +192,9 @@ public final class Chat implements AutoCloseable {
         /** The message was not accepted because the node is overloaded. A retry may succeed. */
         record Refused(String why) implements Result {}
 
+        /** The message was not accepted because the node cannot write its chat history until it restarts. */
+        record Broken() implements Result {}
+
         /** The message was not accepted because it would create another room. A retry will not help. */
         record TooManyRooms() implements Result {}
 
@@ -218,7 +228,9 @@ public final class Chat implements AutoCloseable {
         }
         Optional<Pending> posted = write(room, user, text, origin);
         if (posted.isEmpty()) {
-            return new Result.Refused("too many messages are waiting to be written");
+            return writer.isBroken()
+                    ? new Result.Broken()
+                    : new Result.Refused("too many messages are waiting to be written");
         }
         int disks = posted.get().await(() -> wanted(acks), remaining, nanos);
         links.expectNoMore(posted.get());

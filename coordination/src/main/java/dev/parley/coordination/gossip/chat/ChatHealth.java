@@ -5,15 +5,16 @@ import dev.parley.coordination.gossip.Mesh;
 import dev.parley.coordination.gossip.PeerIdentity;
 import dev.parley.coordination.gossip.PeerService;
 import dev.parley.coordination.gossip.Priority;
+import dev.parley.store.chat.ChatHistory;
 import dev.parley.store.chat.IncompleteMark;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.turns.Mutex;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,7 +34,9 @@ public final class ChatHealth implements PeerService {
     private final Mesh mesh;
     private final ClusterKnowledge cluster;
     private final IncompleteMark mark;
-    private final BooleanSupplier hasFailed;
+    private final ChatHistory history;
+    private final HistoryWriter writer;
+    private final MajorityTime time;
     private final CopyProgress progress;
     private final Map<String, Report> reports = new ConcurrentHashMap<>();
 
@@ -46,11 +49,20 @@ public final class ChatHealth implements PeerService {
     /** Confined to the thread that calls {@link #countRound}. */
     private boolean isMarked;
 
-    ChatHealth(Mesh mesh, ClusterKnowledge cluster, Rooms rooms, IncompleteMark mark, BooleanSupplier hasFailed) {
+    ChatHealth(
+            Mesh mesh,
+            ClusterKnowledge cluster,
+            Rooms rooms,
+            IncompleteMark mark,
+            ChatHistory history,
+            HistoryWriter writer,
+            MajorityTime time) {
         this.mesh = mesh;
         this.cluster = cluster;
         this.mark = mark;
-        this.hasFailed = hasFailed;
+        this.history = history;
+        this.writer = writer;
+        this.time = time;
         this.isMarked = mark.isSet();
         this.isComplete = !isMarked;
         this.own = isMarked ? new ChatStatus(ChatStatus.State.COPYING, 0, List.of()) : ChatStatus.CURRENT;
@@ -73,6 +85,26 @@ public final class ChatHealth implements PeerService {
             judge();
         }
         return own;
+    }
+
+    /** Whether this node refuses all messages until it restarts. */
+    public boolean isBroken() {
+        return writer.isBroken();
+    }
+
+    /** See {@link ChatHistory#isDamaged}. */
+    public boolean isDamaged() {
+        return history.isDamaged();
+    }
+
+    /** See {@link ChatHistory#isPurgeOverdue}. */
+    public boolean isPurgeOverdue() {
+        return history.isPurgeOverdue();
+    }
+
+    /** See {@link MajorityTime#behind}. */
+    public Duration clockBehind() {
+        return time.behind();
     }
 
     /** Whether the node has finished its first copy. */
@@ -122,7 +154,11 @@ public final class ChatHealth implements PeerService {
             ChatStatus copy = progress.judge(peers, mesh.suspected());
             ChatStatus before = own;
             isComplete = progress.isComplete();
-            own = hasFailed.getAsBoolean() ? new ChatStatus(ChatStatus.State.FAILED, 0, List.of()) : copy;
+            if (isBroken() || isDamaged()) {
+                own = new ChatStatus(ChatStatus.State.FAILED, 0, List.of());
+            } else {
+                own = copy.equals(ChatStatus.CURRENT) && isPurgeOverdue() ? ChatStatus.UNPURGED : copy;
+            }
             hasJudged = true;
             if (own.state() == ChatStatus.State.STALLED && before.state() != own.state()) {
                 LOG.atWarn()

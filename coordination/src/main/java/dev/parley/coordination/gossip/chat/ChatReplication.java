@@ -30,6 +30,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,6 +53,7 @@ final class ChatReplication implements PeerService {
     private final ChatClock clock;
     private final MajorityTime time;
     private final Rooms rooms;
+    private final TableRepair tableRepair;
     private final HistoryWriter writer;
     private final Deletions deletions;
     private final ChatHealth health;
@@ -113,6 +115,7 @@ final class ChatReplication implements PeerService {
             ChatClock clock,
             MajorityTime time,
             Rooms rooms,
+            TableRepair tableRepair,
             HistoryWriter writer,
             Deletions deletions,
             ChatHealth health) {
@@ -122,6 +125,7 @@ final class ChatReplication implements PeerService {
         this.clock = clock;
         this.time = time;
         this.rooms = rooms;
+        this.tableRepair = tableRepair;
         this.writer = writer;
         this.deletions = deletions;
         this.health = health;
@@ -209,8 +213,11 @@ final class ChatReplication implements PeerService {
         List<ChatMessage> fresh = wanted.stream()
                 .filter(message -> !isHeld(message) && rooms.admit(message.room(), Claimant.NODE))
                 .toList();
+        List<ChatMessage> restored = messages.stream()
+                .filter(message -> tableRepair.awaits(message) && message.isSound())
+                .toList();
         Runnable durable = () -> {
-            boolean hasAdvanced = false;
+            boolean hasAdvanced = tableRepair.restore(restored);
             for (ChatMessage message : fresh) {
                 hasAdvanced |= !isDeleted(message)
                         && rooms.roomToChange(message.room()).arrive(message, Optional.empty());
@@ -227,7 +234,8 @@ final class ChatReplication implements PeerService {
                 repairOf(from).requestMore(messages.getLast().room());
             }
         };
-        writer.offer(new HistoryWriter.Work(fresh, durable)); // what is not taken now is compared and sent again
+        List<ChatMessage> all = Stream.concat(fresh.stream(), restored.stream()).toList();
+        writer.offer(new HistoryWriter.Work(all, durable)); // what is not taken now is compared and sent again
     }
 
     /** There may be too many rooms for it. */
@@ -252,6 +260,7 @@ final class ChatReplication implements PeerService {
     private void adopt(String room, RoomState.Held held) {
         if (!isOutdated(room, held) && rooms.admit(room, Claimant.NODE)) {
             rooms.roomToChange(room).adopt(held.floor(), held.forgotten());
+            tableRepair.droppedByPeer(room, held.forgotten());
         }
     }
 
@@ -285,14 +294,14 @@ final class ChatReplication implements PeerService {
         synchronized (stability) {
             stability.told(from.node(), digest.complete());
         }
-        if (!equal) {
+        if (!equal || tableRepair.awaitsMessages()) {
             sawDifference.set(true);
             repairOf(from).sendInventory();
         }
     }
 
     private PeerRepair repairOf(PeerIdentity peer) {
-        return repairs.computeIfAbsent(peer.node(), node -> new PeerRepair(rooms, clock, mesh, node));
+        return repairs.computeIfAbsent(peer.node(), node -> new PeerRepair(rooms, tableRepair, clock, mesh, node));
     }
 
     /** What another one gave up is given up here, too, and not asked for. */

@@ -15,6 +15,7 @@ import java.util.List;
 public record ChatStatus(State state, long missing, List<String> waitingFor) {
 
     public static final ChatStatus CURRENT = new ChatStatus(State.CURRENT, 0, List.of());
+    static final ChatStatus UNPURGED = new ChatStatus(State.UNPURGED, 0, List.of());
 
     /** The order is part of the protocol between nodes. */
     public enum State {
@@ -26,12 +27,19 @@ public record ChatStatus(State state, long missing, List<String> waitingFor) {
         /** The node does not get the messages of a member that it can reach. */
         STALLED,
         /** The node cannot write or read its chat history. */
-        FAILED
+        FAILED,
+        /** The node is current, but has failed for an hour to purge removed messages from its disk. */
+        UNPURGED
     }
 
     Bytes encode() {
-        BinaryWriter out = new BinaryWriter(32).u8(state.ordinal()).i64(missing).i32(waitingFor.size());
+        // Earlier releases refuse a state that they do not know, but ignore what follows a report.
+        State known = state == State.UNPURGED ? State.CURRENT : state;
+        BinaryWriter out = new BinaryWriter(32).u8(known.ordinal()).i64(missing).i32(waitingFor.size());
         waitingFor.forEach(out::text);
+        if (state == State.UNPURGED) {
+            out.flag(true);
+        }
         return out.toBytes();
     }
 
@@ -41,6 +49,7 @@ public record ChatStatus(State state, long missing, List<String> waitingFor) {
         if (state >= State.values().length) {
             throw new Malformed("unknown state of a node's chat");
         }
-        return new ChatStatus(State.values()[state], in.i64(), in.list(content.size(), in::text));
+        var status = new ChatStatus(State.values()[state], in.i64(), in.list(content.size(), in::text));
+        return !in.isAtEnd() && in.flag() ? UNPURGED : status;
     }
 }

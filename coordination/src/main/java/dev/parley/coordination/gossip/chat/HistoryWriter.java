@@ -40,10 +40,10 @@ final class HistoryWriter implements AutoCloseable {
     private final BlockingQueue<Work> waiting = new ArrayBlockingQueue<>(WAITING_MAX);
     private final MemoryAccount memory = MemoryAccount.limitedTo(MemoryBudget.CHAT_WRITE_QUEUE.bytes());
     private final AtomicBoolean closed = new AtomicBoolean();
-    private final AtomicBoolean broken = new AtomicBoolean();
     private final AtomicBoolean letGo = new AtomicBoolean();
     private final Thread thread =
             Thread.ofPlatform().daemon().name("chat-history").unstarted(this::run);
+    private volatile boolean isBroken;
 
     /** @param maintain after each group, and now and then */
     HistoryWriter(ChatHistory history, ChatClock clock, Runnable maintain) {
@@ -58,7 +58,7 @@ final class HistoryWriter implements AutoCloseable {
 
     /** @return false when too much waits, or the disk failed */
     boolean offer(Work work) {
-        if (closed.get() || broken.get() || !memory.take(work.bytes())) {
+        if (closed.get() || isBroken || !memory.take(work.bytes())) {
             return false;
         }
         boolean queued = waiting.offer(work);
@@ -68,8 +68,14 @@ final class HistoryWriter implements AutoCloseable {
         return queued;
     }
 
-    boolean hasFailed() {
-        return broken.get() || history.isDamaged();
+    /** Whether a failure has ended the writer until the next start. */
+    boolean isBroken() {
+        return isBroken;
+    }
+
+    /** Makes the owner maintain the history without waiting for work. With a full queue, it does not wait anyway. */
+    void wake() {
+        waiting.offer(new Work(List.of(), () -> {}));
     }
 
     boolean isIdle() {
@@ -92,15 +98,16 @@ final class HistoryWriter implements AutoCloseable {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException failure) {
-            broken.set(true);
             if (!closed.get() || !FullDiskWait.isDiskFull(failure)) {
                 LOG.atError()
                         .setCause(failure)
-                        .log("could not write the chat journal; this node no longer accepts chat messages");
+                        .log("could not write the chat history; this node no longer accepts chat messages");
             }
         } finally {
             if (closed.get()) {
                 letGo();
+            } else {
+                isBroken = true;
             }
         }
     }
@@ -137,7 +144,7 @@ final class HistoryWriter implements AutoCloseable {
     public void close() {
         closed.set(true);
         history.stopWaiting();
-        waiting.offer(new Work(List.of(), () -> {})); // wakes the owner; when there is no room it does not sleep
+        wake();
         try {
             thread.join(5_000);
         } catch (InterruptedException interrupted) {

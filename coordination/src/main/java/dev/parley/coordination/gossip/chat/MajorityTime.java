@@ -47,8 +47,7 @@ final class MajorityTime implements PeerService {
 
     /** Returns 0, at which no message is old, unless a majority has reported. */
     synchronized long millis() {
-        long now = nanos.getAsLong();
-        reports.values().removeIf(report -> now - report.receivedNanos() > REPORT_LIFETIME.toNanos());
+        dropOldReports(nanos.getAsLong());
         // A node with an empty disk hears from its peers before it has the list of members.
         Set<String> others = new HashSet<>(peers.get());
         others.addAll(reports.keySet());
@@ -59,6 +58,23 @@ final class MajorityTime implements PeerService {
         reports.values().forEach(report -> clocks.add(report.epochMillis()));
         clocks.sort(Comparator.reverseOrder());
         return clocks.size() < majority ? 0 : clocks.get(majority - 1);
+    }
+
+    /**
+     * How far this node's clock is behind that of the peer that is furthest ahead. A delayed report makes a peer's clock seem behind, and
+     * never ahead, so neither a slow network nor a pause raises this value. A node whose clock is ahead shows in the values of its peers.
+     */
+    synchronized Duration behind() {
+        long now = nanos.getAsLong();
+        dropOldReports(now);
+        long own = epochMillis.getAsLong();
+        return Duration.ofMillis(reports.values().stream()
+                .mapToLong(report -> report.epochMillis() + (now - report.receivedNanos()) / 1_000_000 - own)
+                .reduce(0, Math::max));
+    }
+
+    private void dropOldReports(long nowNanos) {
+        reports.values().removeIf(report -> nowNanos - report.receivedNanos() > REPORT_LIFETIME.toNanos());
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.parley.store.chat.ChatMessage;
 import dev.parley.store.chat.Coverage;
 import dev.parley.store.chat.MessageBatch;
 import dev.parley.store.chat.RoomState;
+import dev.parley.store.storage.DamagedTables;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -25,6 +26,7 @@ final class PeerRepair {
     private static final int INVENTORY_PART_BYTES = 512 << 10;
 
     private final Rooms rooms;
+    private final TableRepair tableRepair;
     private final ChatClock clock;
     private final Mesh mesh;
     private final String peer;
@@ -33,7 +35,8 @@ final class PeerRepair {
     /** The last message of the previous batch, if more were missing. */
     private volatile Optional<ChatMessage> lastSent = Optional.empty();
 
-    PeerRepair(Rooms rooms, ChatClock clock, Mesh mesh, String peer) {
+    PeerRepair(Rooms rooms, TableRepair tableRepair, ChatClock clock, Mesh mesh, String peer) {
+        this.tableRepair = tableRepair;
         this.rooms = rooms;
         this.clock = clock;
         this.mesh = mesh;
@@ -65,7 +68,8 @@ final class PeerRepair {
             if (bytes > INVENTORY_PART_BYTES) {
                 return new ChatGossip.Have(promised, after, part.lastKey(), part);
             }
-            RoomState.Held held = room.getValue().held();
+            RoomState.Held held =
+                    tableRepair.withoutAwaited(room.getKey(), room.getValue().held());
             if (!held.coverage().numbers().isEmpty()) {
                 part.put(room.getKey(), held);
                 bytes += held.bytes();
@@ -84,12 +88,21 @@ final class PeerRepair {
                 ChatId after = lastSent.filter(last -> last.room().equals(name) && theirs.contains(last))
                         .map(ChatMessage::id)
                         .orElse(ChatId.LOWEST);
-                room.missing(theirs, after, batch);
+                addMissing(room, theirs, after, batch);
             }
         });
         lastSent = batch.hasMore() ? Optional.of(batch.messages().getLast()) : Optional.empty();
         if (!batch.messages().isEmpty()) {
             send(new ChatGossip.Missing(batch.messages(), batch.hasMore()));
+        }
+    }
+
+    /** One damaged room must neither hold up the others, nor end the connection over which its repair arrives. */
+    private static void addMissing(Room room, Coverage theirs, ChatId after, MessageBatch batch) {
+        try {
+            room.missing(theirs, after, batch);
+        } catch (DamagedTables reported) {
+            // A comparison after the repair finds the rest.
         }
     }
 }

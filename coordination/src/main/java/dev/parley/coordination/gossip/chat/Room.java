@@ -176,12 +176,25 @@ final class Room implements RetentionLimit.Buffer {
         return lock.get(state::isBlank);
     }
 
+    /** See {@link RoomState#recount}. */
+    void recount() {
+        giveUp(() -> {
+            state.recount();
+            return true;
+        });
+    }
+
+    /** Makes {@link #takeChanged} return the state, although it has not changed. */
+    void markChanged() {
+        lock.run(this::touch);
+    }
+
     /** See {@link RoomState#retain}. */
     void retain(RoomRetention retention, long nowMillis, long stable) {
         giveUp(() -> state.retain(retention, nowMillis, stable));
     }
 
-    /** What does not verify is read before anything changes; the next start begins with other tables. */
+    /** What does not verify is read before anything changes; the change is repeated after the repair. */
     private void giveUp(BooleanSupplier change) {
         lock.run(() -> {
             try {

@@ -10,6 +10,8 @@
  * missing messages, and {@code Backlog} records what has not arrived yet. From the backlogs, {@code CopyProgress}
  * decides whether a node that began empty is ready, and whether replication has stalled.
  *
+ * <p><b>Damaged tables</b> are replaced by {@code TableRepair}, which gets the unreadable messages from the peers.
+ *
  * <p><b>A reader</b> resumes from a {@code ReadPosition}. {@code CatchUp} holds the stored messages that the reader lacks.
  */
 @NullMarked

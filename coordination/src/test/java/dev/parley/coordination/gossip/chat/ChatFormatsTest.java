@@ -1,6 +1,7 @@
 package dev.parley.coordination.gossip.chat;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.store.chat.Author;
 import dev.parley.store.chat.ChatId;
@@ -41,6 +42,13 @@ class ChatFormatsTest {
                 new ChatGossip.Missing(List.of(message, message), true))) {
             assertEquals(gossip, ChatGossip.decode(gossip.encode()));
         }
+    }
+
+    @Test
+    void anOverduePurgeLooksLikeACurrentChatToEarlierReleases() {
+        assertEquals(ChatStatus.UNPURGED, ChatStatus.decode(ChatStatus.UNPURGED.encode()));
+        assertEquals(ChatStatus.CURRENT, ChatStatus.decode(ChatStatus.CURRENT.encode()));
+        assertTrue(ChatStatus.UNPURGED.encode().startsWith(ChatStatus.CURRENT.encode()));
     }
 
     @Test

@@ -242,6 +242,9 @@ class ChatTest {
         // Only n3 limits the count, so the loss of the first message shows that n3 has applied its limits.
         await().atMost(PATIENCE).until(() -> history("n1").size() < 3);
         assertEquals(acknowledged.subList(1, 3), history("n1"));
+        await().atMost(PATIENCE)
+                .until(() -> chats.get("n1").health().clockBehind().toDays() >= 364);
+        assertEquals(0, chats.get("n3").health().clockBehind().toDays());
 
         daysAhead.put("n2", 365);
         NODES.forEach(node -> await().atMost(PATIENCE).until(() -> history(node).isEmpty()));

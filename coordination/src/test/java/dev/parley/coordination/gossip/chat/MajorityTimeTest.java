@@ -3,6 +3,7 @@ package dev.parley.coordination.gossip.chat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.parley.coordination.gossip.PeerIdentity;
+import java.time.Duration;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,17 @@ class MajorityTimeTest {
         assertEquals(101, time.millis());
         nanos += MajorityTime.REPORT_LIFETIME.toNanos() + 1;
         assertEquals(0, time.millis());
+    }
+
+    @Test
+    void aClockIsBehindOnlyIfAPeerReportsALaterTime() {
+        report("n2", 500);
+        report("n3", 500 - 60_000);
+        assertEquals(Duration.ZERO, time.behind(), "the report of n3 may merely be late");
+        report("n3", 500 + 60_000);
+        assertEquals(Duration.ofMinutes(1), time.behind());
+        nanos += MajorityTime.REPORT_LIFETIME.toNanos() + 1;
+        assertEquals(Duration.ZERO, time.behind(), "a stopped peer has no clock");
     }
 
     @Test

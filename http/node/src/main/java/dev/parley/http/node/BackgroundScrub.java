@@ -8,16 +8,20 @@ import dev.parley.http.node.runtime.StopSignal;
 import dev.parley.store.log.LogIndex;
 import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.table.Checkpoint;
+import dev.parley.store.table.FoundDamage;
 import dev.parley.store.table.Scrub;
 import dev.parley.store.view.ClusterEvents;
 import java.time.Duration;
-import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Slowly reads all tables at intervals, so that damage in data that nobody reads is found while other nodes still have a good copy. */
+/**
+ * Slowly reads all tables at intervals, so that damage in data that nobody reads is found while other nodes still have a good copy. Tables
+ * in which a scrub or a merge has found damage are given up as soon as another node can replace them.
+ */
 final class BackgroundScrub {
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundScrub.class);
 
@@ -37,6 +41,8 @@ final class BackgroundScrub {
     private final EventLog events;
     private final StopSignal stop;
     private int bytesSincePause;
+    private Optional<FoundDamage> reported = Optional.empty();
+    private Optional<FoundDamage> givenUp = Optional.empty();
 
     BackgroundScrub(StoreFiles files, Chat chat, BooleanSupplier isAnotherNodeReady, EventLog events, StopSignal stop) {
         this.files = files;
@@ -55,12 +61,14 @@ final class BackgroundScrub {
                 scrub();
                 untilDue = interval;
             }
+            handleDamage();
         }
     }
 
     private void scrub() {
         try {
             files.durable(LogIndex.BEFORE_FIRST, Duration.ZERO).ifPresent(this::scrubState);
+            handleDamage();
             chat.scrub(this::pace).ifPresent(damage -> report("the chat's " + damage.describe()));
         } catch (StoreFailure | IllegalStateException failure) {
             if (!stop.isOver()) {
@@ -71,22 +79,34 @@ final class BackgroundScrub {
 
     private void scrubState(Checkpoint checkpoint) {
         try (checkpoint) {
-            List<Scrub.Damage> found = Scrub.of(checkpoint, bytes -> {}, this::pace);
-            if (found.isEmpty()) {
-                return;
-            }
-            report(found.getFirst().describe());
-            // Without a source for a copy, giving up the tables would also take their intact data out of service.
-            if (isAnotherNodeReady.getAsBoolean()) {
-                files.giveUp(
-                        checkpoint.store(),
-                        "a scrub found damage in " + found.getFirst().describe());
-            }
+            files.scrubbed(Scrub.of(checkpoint, bytes -> {}, this::pace).stream()
+                    .findFirst()
+                    .map(damage -> new FoundDamage(checkpoint.store(), damage.describe())));
+            // Damage that remains is reported again by each scrub.
+            reported = Optional.empty();
+        }
+    }
+
+    private void handleDamage() {
+        Optional<FoundDamage> found = files.damage();
+        if (found.isEmpty()) {
+            return;
+        }
+        if (!found.equals(reported)) {
+            reported = found;
+            report(found.get().what());
+        }
+        // Without a source for a copy, giving up the tables would also take their intact data out of service.
+        if (!found.equals(givenUp) && isAnotherNodeReady.getAsBoolean()) {
+            givenUp = found;
+            files.giveUp(
+                    found.get().store(),
+                    "a scrub or a merge found damage in " + found.get().what());
         }
     }
 
     private void report(String damage) {
-        LOG.atError().addKeyValue("what", damage).log("a scrub found a damaged file");
+        LOG.atError().addKeyValue("what", damage).log("found a damaged file");
         events.add(Event.INTEGRITY, "file_damaged", "", new ClusterEvents.Field("what", damage));
     }
 

@@ -14,6 +14,7 @@ import dev.parley.http.node.ensemble.VoterService;
 import dev.parley.http.node.runtime.QueuedAppender;
 import dev.parley.store.disk.DiskMonitor;
 import dev.parley.store.storage.DiskShortage;
+import dev.parley.store.table.FoundDamage;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -149,6 +150,11 @@ record NodeState(
     @Override
     public Optional<DiskSpace> diskSpace() {
         return tables().map(Path::toFile).map(disk -> new DiskSpace(disk.getUsableSpace(), disk.getTotalSpace()));
+    }
+
+    @Override
+    public Optional<String> tableDamage() {
+        return storeFiles.damage().map(FoundDamage::what);
     }
 
     @Override

@@ -168,10 +168,13 @@ public final class TableWriter implements AutoCloseable {
         }
     }
 
-    /** Nothing came, so nothing is to stay. */
+    /** Deletes the files of a table that stayed empty, or could not be finished. */
     public void discard() {
         close();
         disk.delete(named.file());
+        if (values.hasFile()) {
+            disk.delete(named.valuesFile());
+        }
     }
 
     /** Ends it, finished or not; the files stay. */

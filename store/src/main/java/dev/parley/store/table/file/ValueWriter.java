@@ -27,6 +27,10 @@ final class ValueWriter implements AutoCloseable {
         return sizeBytes;
     }
 
+    boolean hasFile() {
+        return out != null;
+    }
+
     /** @return what points to this part of {@code source}, see {@link StoredValue} */
     ByteBuffer append(byte[] source, int from, int length) {
         Disk.Output open = out;

@@ -5,6 +5,7 @@ import dev.parley.store.log.LogIndex;
 import dev.parley.store.storage.DiskShortage;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.table.Checkpoint;
+import dev.parley.store.table.FoundDamage;
 import dev.parley.store.table.MaintenanceLock;
 import dev.parley.store.table.TableStore;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ public final class StoreFiles implements Checkpoints {
     private final CompletableFuture<TableStore> tables = new CompletableFuture<>();
     private final AtomicBoolean scrubRequested = new AtomicBoolean();
     private volatile MaintenanceLock turns = MaintenanceLock.FREE;
+    private volatile Optional<FoundDamage> scrubFinding = Optional.empty();
 
     /** @param scratch directory on the disk of the tables */
     public StoreFiles(Path scratch, LongSupplier nanos) {
@@ -78,6 +80,21 @@ public final class StoreFiles implements Checkpoints {
     /** Whether a scrub has been requested since the last call. */
     public boolean takeScrubRequest() {
         return scrubRequested.getAndSet(false);
+    }
+
+    /** Records the result of the latest background scrub. */
+    public void scrubbed(Optional<FoundDamage> finding) {
+        scrubFinding = finding;
+    }
+
+    /** What a merge or the latest background scrub has found in the tables that are in use. */
+    public Optional<FoundDamage> damage() {
+        if (!tables.isDone()) {
+            return Optional.empty();
+        }
+        TableStore store = tables.join();
+        return store.mergeDamage()
+                .or(() -> scrubFinding.filter(found -> found.store().equals(store.id())));
     }
 
     @Override

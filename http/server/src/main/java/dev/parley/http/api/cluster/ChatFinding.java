@@ -28,9 +28,15 @@ record ChatFinding(String what, String remedy) {
                                 "the chat has stopped replicating from " + peers + missing,
                                 "check that those members can reach this node, and that its disk has free space; then see the logs of both sides"));
             case FAILED ->
-                Optional.of(new ChatFinding(
-                        "the chat history is damaged or cannot be written",
-                        "check the node's disk, and restart the node, which then copies the lost messages"));
+                Optional.of(
+                        new ChatFinding(
+                                "the chat history is damaged or cannot be written",
+                                "check the node's disk; if the node does not repair its history from the other members, restart it"));
+            case UNPURGED ->
+                Optional.of(
+                        new ChatFinding(
+                                "deleted or expired chat messages have not been purged from the disk in time",
+                                "see the reason in the node's log; a purge needs free space for a second copy of the chat tables"));
         };
     }
 

@@ -3,6 +3,7 @@ package dev.parley.http.api.cluster;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.replica.Replica;
+import dev.parley.store.view.Members;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -53,6 +54,9 @@ final class KeyCounter {
         try {
             replica.view().ifPresent(view -> {
                 try (view) {
+                    if (Members.all(view).size() < 2) {
+                        view.keepTablesOnDamage();
+                    }
                     keys = (double) view.count(
                             Keyspace.KV, KeyRange.ALL, view.position().revision());
                     countedRevision = view.position().revision();

@@ -1,5 +1,6 @@
 package dev.parley.http.api.cluster;
 
+import dev.parley.coordination.gossip.chat.ChatHealth;
 import dev.parley.coordination.health.StatusBoard;
 import dev.parley.coordination.zookeeper.voters.VoterCount;
 import dev.parley.http.api.watch.WatcherRegistry;
@@ -31,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -127,6 +129,7 @@ public final class Meters {
         processes = new ProcessMeters(registry, replica);
         limits = new LimitMeters(registry, replica);
         bytes("parley.tables", "Size in bytes of this node's tables.", () -> (double) facts.tableBytes());
+        damaged("state", () -> facts.tableDamage().isPresent());
         DiskMeters.register(registry, facts);
         new JvmMemoryMetrics().bindTo(registry);
         new JvmThreadMetrics().bindTo(registry);
@@ -136,8 +139,18 @@ public final class Meters {
         return limits;
     }
 
-    /** Adds the lag and the reasons for which writes are refused to the metrics. */
+    /** Adds the lag, the health of the chat, and the reasons for which writes are refused to the metrics. */
     public void checkup(NodeCheckup checkup) {
+        ChatHealth chat = checkup.chat();
+        damaged("chat", chat::isDamaged);
+        gauge(
+                "parley.chat.purge.overdue",
+                "Whether this node has failed for an hour to purge removed chat messages (1) or not (0).",
+                () -> bit(chat.isPurgeOverdue()));
+        seconds(
+                "parley.clock.behind",
+                "Seconds by which this node's clock is behind the most advanced clock among its peers.",
+                () -> chat.clockBehind().toMillis() / 1_000.0);
         seconds(
                 "parley.apply.lag",
                 "Seconds that this node takes to confirm that it is up to date.",
@@ -245,6 +258,13 @@ public final class Meters {
         limits.refresh();
         // On a virtual thread Java's BufferedWriter copies all it holds for each character, 17 MB for one answer.
         return CompletableFuture.supplyAsync(registry::scrape).join();
+    }
+
+    private void damaged(String tables, BooleanSupplier isDamaged) {
+        Gauge.builder("parley.tables.damaged", () -> bit(isDamaged.getAsBoolean()))
+                .description("Whether these tables have damage that has not been repaired (1) or not (0).")
+                .tag("tables", tables)
+                .register(registry);
     }
 
     private void status(String name, String what, ToDoubleFunction<Replica.Status> value) {

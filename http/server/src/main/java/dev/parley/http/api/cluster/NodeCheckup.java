@@ -2,6 +2,7 @@ package dev.parley.http.api.cluster;
 
 import dev.parley.coordination.failure.FailedConnection;
 import dev.parley.coordination.failure.FailureCause;
+import dev.parley.coordination.gossip.chat.ChatHealth;
 import dev.parley.coordination.tls.NodeTls;
 import dev.parley.http.api.secret.SecretHealth;
 import dev.parley.http.api.settings.Environment;
@@ -33,6 +34,7 @@ public final class NodeCheckup {
     private final HttpConfig config;
     private final Replica replica;
     private final NodeFacts facts;
+    private final ChatHealth chat;
     private final AuditLog audit;
     private final SecretHealth secrets;
     private final LongSupplier epochMillis;
@@ -48,6 +50,7 @@ public final class NodeCheckup {
         this.config = config;
         this.replica = node.replica();
         this.facts = node.facts();
+        this.chat = node.chat();
         this.audit = audit;
         this.secrets = secrets;
         this.epochMillis = clocks.epochMillis();
@@ -56,6 +59,10 @@ public final class NodeCheckup {
 
     double lagSeconds() {
         return lag.seconds();
+    }
+
+    ChatHealth chat() {
+        return chat;
     }
 
     boolean refuses(RefusalReason reason) {
@@ -79,6 +86,7 @@ public final class NodeCheckup {
             case DISK_STALLED -> facts.isDiskStalled();
             case LOG_FULL -> facts.isLogFull(status);
             case AUDIT_LOG_FULL -> !audit.hasRoom();
+            case CHAT_BROKEN -> chat.isBroken();
             case TOO_FEW_VOTES ->
                 status.ready() && replica.view().map(this::lacksMajority).orElse(false);
             case KEY_MISSING ->
@@ -109,6 +117,13 @@ public final class NodeCheckup {
                 .filter(this::refuses)
                 .map(this::explain)
                 .forEach(findings::add);
+        facts.tableDamage()
+                .ifPresent(
+                        damage -> findings.add(
+                                new NodeFinding(
+                                        "tables-damaged",
+                                        "has found damage in its tables: " + damage,
+                                        "check the node's disk; the node copies the tables as soon as another node is ready. Restore a single node from a backup")));
         checkReplication(findings);
         checkSecurity(findings);
         if (facts.plugins().failures() > 0) {

@@ -111,6 +111,11 @@ public interface NodeFacts {
         return 0;
     }
 
+    /** Damage that a scrub or a merge has found in the tables that this node still uses. */
+    default Optional<String> tableDamage() {
+        return Optional.empty();
+    }
+
     /** How many digest mismatches this node's ZooKeeper server has found while it served; 0 if the node has no server. */
     default long zookeeperDigestMismatches() {
         return 0;

@@ -22,6 +22,9 @@ public enum RefusalReason {
     AUDIT_LOG_FULL(
             "refuses the requests that its audit log cannot record",
             "free space for the directory audit, and check its volume and permissions"),
+    CHAT_BROKEN(
+            "refuses chat messages because it cannot write its chat history",
+            "see the reason in the node's log, check its disk, and restart the node"),
     TOO_FEW_VOTES(
             "refuses changes of the configuration because too few members vote", "start or remove the missing members"),
     KEY_MISSING(

@@ -73,7 +73,7 @@ public final class SystemResource implements Resource {
     /**
      * {@code critical} when writes through this node are refused, {@code degraded} when a member or a voter is not well, or when they wait, as they do
      * for a second when another node's ZooKeeper has to lead. A stored secret that this node cannot open also makes it {@code degraded},
-     * and so does a member whose chat is not current.
+     * and so do damaged tables and a member whose chat is not current.
      */
     private Answer health(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
@@ -88,6 +88,7 @@ public final class SystemResource implements Resource {
         Optional<ChatFinding> ownChat = ChatFinding.of(states.chat().own());
         boolean well = nodes.values().stream().allMatch(MemberStates.READY::equals)
                 && ownChat.isEmpty()
+                && states.facts().tableDamage().isEmpty()
                 && nodes.keySet().stream().map(states.chat()::of).allMatch(ChatStatus.CURRENT::equals)
                 && voters.map(count -> count.missing().isEmpty()).orElse(true);
         SecretHealth.Summary stored = secrets.summary();

@@ -156,6 +156,10 @@ public final class ChatResource implements Resource {
             }
             case Chat.Result.TooManyRooms() -> throw Outcomes.limitReached(CountedLimit.ROOMS);
             case Chat.Result.Refused(String why) -> throw Problem.of(ProblemType.QUEUE_FULL, why + ".");
+            case Chat.Result.Broken() ->
+                throw Problem.of(
+                        ProblemType.BROKEN,
+                        "This node cannot write its chat history, and has not stored the message. Send the message to another node.");
             case Chat.Result.Unknown unknown ->
                 throw Problem.of(
                         ProblemType.UNKNOWN_OUTCOME,

@@ -275,6 +275,8 @@ final class ChatSocket implements WebSocketHandler {
                 }));
             case Chat.Result.TooManyRooms() -> error(Outcomes.limitReached(CountedLimit.ROOMS), frame.clientId());
             case Chat.Result.Refused(String why) -> throw new WebSocketClosing(WebSocketClosing.OVERLOADED, why);
+            case Chat.Result.Broken() ->
+                throw new WebSocketClosing(WebSocketClosing.OVERLOADED, "this node cannot write its chat history");
             case Chat.Result.Unknown unknown ->
                 error(
                         Problem.of(

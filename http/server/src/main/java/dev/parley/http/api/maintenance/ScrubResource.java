@@ -103,6 +103,10 @@ public final class ScrubResource implements Resource {
         Optional<String> digest = Optional.of("unreadable");
         var turn = new AtomicReference<>(turn());
         try (view) {
+            boolean isAlone = Members.all(view).size() < 2;
+            if (isAlone) {
+                view.keepTablesOnDamage();
+            }
             Optional<Checkpoint> newest = newest();
             if (newest.isPresent()) {
                 try (Checkpoint checkpoint = newest.get()) {
@@ -112,6 +116,10 @@ public final class ScrubResource implements Resource {
                         turn.updateAndGet(this::keep);
                     });
                     last.updateAndGet(run -> run.found(damage));
+                    if (isAlone && !damage.isEmpty()) {
+                        // The background scrub keeps its finding for the health and the alerts.
+                        checkpoints.requestScrub();
+                    }
                 }
             }
             long revision = view.position().revision();
@@ -119,9 +127,12 @@ public final class ScrubResource implements Resource {
             boolean matches = revision < tree.first()
                     || RevisionTree.recompute(view, revision).equals(tree.digest(revision));
             digest = Optional.of(matches ? "matches" : "differs");
-            giveUpWhatIsWrong(view, matches);
+            // A node that is alone keeps what it has: there is nobody to get it from.
+            if (!isAlone) {
+                giveUpWhatIsWrong(view, matches);
+            }
         } catch (StoreFailure damaged) {
-            // Which file it is stands in the list already; the view told the replica, which replaces its tables.
+            // Which file it is stands in the list already; unless the node is alone, the view has told the replica.
         } finally {
             turn.get().close();
             Optional<String> compared = digest;
@@ -146,12 +157,8 @@ public final class ScrubResource implements Resource {
         return checkpoints.durable(LogIndex.BEFORE_FIRST, Duration.ZERO);
     }
 
-    /** A node that is alone keeps what it has: there is nobody to get it from. */
     private void giveUpWhatIsWrong(StateView view, boolean digestMatches) {
         Run run = last.get();
-        if (Members.all(view).size() < 2) {
-            return;
-        }
         if (!run.damaged().isEmpty()) {
             Damage first = run.damaged().getFirst();
             checkpoints.giveUp(run.store().orElseThrow(), "a scrub found damage in " + first.describe());
