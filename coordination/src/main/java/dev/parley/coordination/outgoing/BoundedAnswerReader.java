@@ -1,5 +1,6 @@
 package dev.parley.coordination.outgoing;
 
+import dev.parley.store.turns.Mutex;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -21,6 +22,7 @@ final class BoundedAnswerReader implements Response.Listener {
     private static final int REASON_BYTES_MAX = 1 << 10;
     private static final Executor AFTER_WAIT_FOR_REASON = CompletableFuture.delayedExecutor(250, TimeUnit.MILLISECONDS);
 
+    private final Mutex lock = new Mutex();
     private final Optional<OutgoingProxy> relay;
     private int bodyBytesMax;
     private boolean isBodyOptional;
@@ -37,24 +39,28 @@ final class BoundedAnswerReader implements Response.Listener {
     }
 
     @Override
-    public synchronized void onHeaders(Response response) {
-        if (bodyBytesMax == 0 && response.getStatus() < 400) {
-            complete(response);
-        } else if (bodyBytesMax == 0) {
-            bodyBytesMax = REASON_BYTES_MAX;
-            isBodyOptional = true;
-            AFTER_WAIT_FOR_REASON.execute(() -> complete(response));
-        }
+    public void onHeaders(Response response) {
+        lock.run(() -> {
+            if (bodyBytesMax == 0 && response.getStatus() < 400) {
+                complete(response);
+            } else if (bodyBytesMax == 0) {
+                bodyBytesMax = REASON_BYTES_MAX;
+                isBodyOptional = true;
+                AFTER_WAIT_FOR_REASON.execute(() -> complete(response));
+            }
+        });
     }
 
     @Override
-    public synchronized void onContent(Response response, ByteBuffer content) {
-        byte[] part = new byte[Math.min(content.remaining(), bodyBytesMax - body.size())];
-        content.get(part);
-        body.writeBytes(part);
-        if (body.size() == bodyBytesMax) {
-            complete(response);
-        }
+    public void onContent(Response response, ByteBuffer content) {
+        lock.run(() -> {
+            byte[] part = new byte[Math.min(content.remaining(), bodyBytesMax - body.size())];
+            content.get(part);
+            body.writeBytes(part);
+            if (body.size() == bodyBytesMax) {
+                complete(response);
+            }
+        });
     }
 
     @Override
@@ -64,26 +70,30 @@ final class BoundedAnswerReader implements Response.Listener {
 
     /** Jetty's own messages dump the state of the connection, which is of no use to the owner of a hook or process. */
     @Override
-    public synchronized void onFailure(Response response, Throwable failure) {
-        if (isBodyOptional) {
-            complete(response);
-        }
-        answer.completeExceptionally(
-                switch (failure) {
-                    case EOFException ended ->
-                        new EOFException("the connection was closed before the end of the response");
-                    case IOException other -> other;
-                    default -> new IOException("the response is not valid HTTP/1.1", failure);
-                });
+    public void onFailure(Response response, Throwable failure) {
+        lock.run(() -> {
+            if (isBodyOptional) {
+                complete(response);
+            }
+            answer.completeExceptionally(
+                    switch (failure) {
+                        case EOFException ended ->
+                            new EOFException("the connection was closed before the end of the response");
+                        case IOException other -> other;
+                        default -> new IOException("the response is not valid HTTP/1.1", failure);
+                    });
+        });
     }
 
-    private synchronized void complete(Response response) {
-        if (!answer.isDone()) {
-            Map<String, String> headers = new HashMap<>();
-            response.getHeaders()
-                    .forEach(field -> headers.putIfAbsent(
-                            field.getLowerCaseName(), Objects.requireNonNullElse(field.getValue(), "")));
-            answer.complete(new OutgoingAnswer(response.getStatus(), headers, body.toByteArray(), relay));
-        }
+    private void complete(Response response) {
+        lock.run(() -> {
+            if (!answer.isDone()) {
+                Map<String, String> headers = new HashMap<>();
+                response.getHeaders()
+                        .forEach(field -> headers.putIfAbsent(
+                                field.getLowerCaseName(), Objects.requireNonNullElse(field.getValue(), "")));
+                answer.complete(new OutgoingAnswer(response.getStatus(), headers, body.toByteArray(), relay));
+            }
+        });
     }
 }

@@ -1,5 +1,6 @@
 package dev.parley.coordination.outgoing;
 
+import dev.parley.store.turns.Mutex;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -52,10 +53,11 @@ public final class OutgoingPost implements AutoCloseable {
     /** Jetty keeps an entry for each host until it has not been used for this long. */
     private static final Duration FORGET_HOST_AFTER = Duration.ofMinutes(1);
 
+    private final Mutex lock = new Mutex();
     private final Egress egress;
     private final Optional<BodySignature> signature;
 
-    // Guarded by this. The first request starts the client, because many nodes never send one.
+    // Guarded by lock. The first request starts the client, because many nodes never send one.
     private @Nullable HttpClient client;
     private boolean closed;
 
@@ -187,18 +189,20 @@ public final class OutgoingPost implements AutoCloseable {
                 .port(host.port());
     }
 
-    private synchronized HttpClient client() throws IOException {
-        if (closed) {
-            throw new IOException("the node is stopping");
-        }
-        if (client == null) {
-            try {
-                client = startClient();
-            } catch (Exception failure) {
-                throw new IOException("the HTTP client did not start", failure);
+    private HttpClient client() throws IOException {
+        return lock.get(() -> {
+            if (closed) {
+                throw new IOException("the node is stopping");
             }
-        }
-        return client;
+            if (client == null) {
+                try {
+                    client = startClient();
+                } catch (Exception failure) {
+                    throw new IOException("the HTTP client did not start", failure);
+                }
+            }
+            return client;
+        });
     }
 
     private HttpClient startClient() throws Exception {
@@ -268,8 +272,10 @@ public final class OutgoingPost implements AutoCloseable {
     }
 
     @Override
-    public synchronized void close() {
-        closed = true;
-        LifeCycle.stop(client);
+    public void close() {
+        lock.run(() -> {
+            closed = true;
+            LifeCycle.stop(client);
+        });
     }
 }

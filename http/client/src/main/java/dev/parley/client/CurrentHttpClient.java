@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
@@ -17,6 +18,7 @@ final class CurrentHttpClient {
 
     private record Built(List<String> version, HttpClient client) {}
 
+    private final ReentrantLock lock = new ReentrantLock();
     private final ClientCertificates files;
     private final Supplier<HttpClient.Builder> builders;
 
@@ -32,12 +34,17 @@ final class CurrentHttpClient {
         this.current = new Built(files.version(), build());
     }
 
-    private synchronized HttpClient build() {
-        HttpClient.Builder builder = builders.get();
-        files.context().ifPresent(builder::sslContext);
-        HttpClient client = builder.build();
-        built.add(client);
-        return client;
+    private HttpClient build() {
+        lock.lock();
+        try {
+            HttpClient.Builder builder = builders.get();
+            files.context().ifPresent(builder::sslContext);
+            HttpClient client = builder.build();
+            built.add(client);
+            return client;
+        } finally {
+            lock.unlock();
+        }
     }
 
     HttpClient get() {
@@ -46,25 +53,35 @@ final class CurrentHttpClient {
     }
 
     /** Unusable files, such as a new certificate whose key has not arrived yet, are reported once and change nothing. */
-    private synchronized HttpClient rebuild() {
-        List<String> version = files.version();
-        if (!current.version().equals(version)) {
-            HttpClient client = current.client();
-            try {
-                client = build();
-            } catch (IllegalArgumentException unusable) {
-                LOG.log(
-                        Level.WARNING,
-                        "cannot load the new certificates, so the previous ones remain in use: {0}",
-                        unusable.getMessage());
+    private HttpClient rebuild() {
+        lock.lock();
+        try {
+            List<String> version = files.version();
+            if (!current.version().equals(version)) {
+                HttpClient client = current.client();
+                try {
+                    client = build();
+                } catch (IllegalArgumentException unusable) {
+                    LOG.log(
+                            Level.WARNING,
+                            "cannot load the new certificates, so the previous ones remain in use: {0}",
+                            unusable.getMessage());
+                }
+                current = new Built(version, client);
             }
-            current = new Built(version, client);
+            return current.client();
+        } finally {
+            lock.unlock();
         }
-        return current.client();
     }
 
-    synchronized void close() {
-        built.forEach(CurrentHttpClient::shutDown);
+    void close() {
+        lock.lock();
+        try {
+            built.forEach(CurrentHttpClient::shutDown);
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Before Java 21, a client cannot be shut down, but it closes its connections when its selector thread is interrupted. */

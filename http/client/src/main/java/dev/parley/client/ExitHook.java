@@ -42,11 +42,15 @@ final class ExitHook {
         }
     }
 
-    synchronized void close() {
-        if (isRegistered && !isClosed) {
+    void close() {
+        boolean lingers;
+        synchronized (this) {
+            lingers = isRegistered && !isClosed;
+            isClosed = true;
+        }
+        if (lingers) {
             CompletableFuture.delayedExecutor(LINGER.toMillis(), TimeUnit.MILLISECONDS)
                     .execute(this::unregister);
         }
-        isClosed = true;
     }
 }

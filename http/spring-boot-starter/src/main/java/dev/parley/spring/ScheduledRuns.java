@@ -4,6 +4,7 @@ import dev.parley.client.HeldLock;
 import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -124,10 +125,10 @@ final class ScheduledRuns {
     /** A call of the method. Unlike a cancelled future, it ends only when the method has returned. */
     private static final class Run implements Runnable {
         private final Runnable method;
+        private final CountDownLatch ended = new CountDownLatch(1);
         private @Nullable Thread thread;
         private boolean isStopped;
-        private boolean hasEnded;
-        private boolean hasSucceeded;
+        private volatile boolean hasSucceeded;
 
         Run(Runnable method) {
             this.method = method;
@@ -152,32 +153,31 @@ final class ScheduledRuns {
         }
 
         private synchronized void end(boolean success) {
-            hasEnded = true;
             hasSucceeded = success;
             if (isStopped) {
                 Thread.interrupted();
             }
-            notifyAll();
+            ended.countDown();
         }
 
         synchronized void stop() {
             isStopped = true;
             if (thread == null) {
-                hasEnded = true;
-            } else if (!hasEnded) {
+                ended.countDown();
+            } else if (!hasEnded()) {
                 thread.interrupt();
             }
         }
 
-        synchronized boolean hasEnded() {
-            return hasEnded;
+        boolean hasEnded() {
+            return ended.getCount() == 0;
         }
 
         /** The client interrupts the waiting thread when the term is lost. That interrupt is forwarded to the scheduled method. */
-        synchronized boolean awaitSuccess() {
-            while (!hasEnded) {
+        boolean awaitSuccess() {
+            while (!hasEnded()) {
                 try {
-                    wait();
+                    ended.await();
                 } catch (InterruptedException toldToStop) {
                     stop();
                 }

@@ -9,7 +9,8 @@ import dev.parley.client.config.RejectionReasons;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -57,13 +58,15 @@ final class ServiceBinding {
 
     private record Service(ConfigurableApplicationContext context, BeanRefresher refresher) {}
 
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition changed = lock.newCondition();
     private final AppClient application;
     private final LayerSources sources;
     private final PendingRestart pending;
     private final RejectionReasons reasons = new RejectionReasons();
     private final Thread opener;
 
-    /** Changes under this object's lock, which is never held while the service's code runs. */
+    /** Changes under the lock, which is never held while the service's code runs. */
     private volatile State state = new Connecting();
 
     /** @param isOptional whether the service may start without values during an outage */
@@ -161,11 +164,14 @@ final class ServiceBinding {
 
     private void bind() {
         ConfigBinding<PropertyLayers> binding = application.bindLayers(this::apply, this::isHealthy, pending::report);
-        synchronized (this) {
+        lock.lock();
+        try {
             if (state instanceof Running running && isOpen(running)) {
                 enter(new Running(running.service(), running.phase(), Optional.of(binding)));
                 return;
             }
+        } finally {
+            lock.unlock();
         }
         binding.close();
     }
@@ -202,18 +208,28 @@ final class ServiceBinding {
     }
 
     /** Returns the binding of a service that was still open. */
-    private synchronized Optional<ConfigBinding<PropertyLayers>> advance(Phase phase) {
-        if (state instanceof Running running && isOpen(running)) {
-            enter(new Running(running.service(), phase, running.binding()));
-            return running.binding();
+    private Optional<ConfigBinding<PropertyLayers>> advance(Phase phase) {
+        lock.lock();
+        try {
+            if (state instanceof Running running && isOpen(running)) {
+                enter(new Running(running.service(), phase, running.binding()));
+                return running.binding();
+            }
+            return Optional.empty();
+        } finally {
+            lock.unlock();
         }
-        return Optional.empty();
     }
 
-    private synchronized void enter(State next) {
-        if (!(state instanceof Failed)) {
-            state = next;
-            notifyAll();
+    private void enter(State next) {
+        lock.lock();
+        try {
+            if (!(state instanceof Failed)) {
+                state = next;
+                changed.signalAll();
+            }
+        } finally {
+            lock.unlock();
         }
     }
 
@@ -226,16 +242,21 @@ final class ServiceBinding {
     }
 
     /** Returns the state as soon as it is wanted or {@link Failed}, or after the timeout. */
-    private synchronized State await(Predicate<State> isWanted, Duration timeout) {
-        long deadline = System.nanoTime() + timeout.toNanos();
+    private State await(Predicate<State> isWanted, Duration timeout) {
+        lock.lock();
         try {
-            while (!isWanted.test(state) && !(state instanceof Failed) && deadline - System.nanoTime() > 0) {
-                TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+            long deadline = System.nanoTime() + timeout.toNanos();
+            try {
+                while (!isWanted.test(state) && !(state instanceof Failed) && deadline - System.nanoTime() > 0) {
+                    changed.awaitNanos(deadline - System.nanoTime());
+                }
+                return state;
+            } catch (InterruptedException interrupted) {
+                Thread.currentThread().interrupt();
+                throw new IllegalStateException("interrupted while waiting for the configuration", interrupted);
             }
-            return state;
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while waiting for the configuration", interrupted);
+        } finally {
+            lock.unlock();
         }
     }
 }

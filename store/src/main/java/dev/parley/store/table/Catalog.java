@@ -6,6 +6,7 @@ import dev.parley.store.storage.UnknownFormat;
 import dev.parley.store.table.file.Disk;
 import dev.parley.store.table.file.Table;
 import dev.parley.store.table.file.TableInfo;
+import dev.parley.store.turns.Mutex;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -28,11 +29,12 @@ import java.util.stream.Stream;
 final class Catalog {
     private static final String ASIDE = "MANIFEST.new";
 
+    private final Mutex lock = new Mutex();
     private final Disk disk;
     private final PinnedFiles pinned;
     private final AtomicLong lastNumber;
 
-    /** A commit holds this object's lock while it waits for the disk, so the owner thread reads the manifest without the lock. */
+    /** A commit holds the lock while it waits for the disk, so the owner thread reads the manifest without the lock. */
     private volatile Manifest manifest;
 
     private boolean closed;
@@ -124,9 +126,11 @@ final class Catalog {
     }
 
     /** The files of the newest manifest, which stay until it is closed. */
-    synchronized Checkpoint checkpoint() {
-        pinned.pin(manifest.tables());
-        return new Checkpoint(disk, pinned, manifest);
+    Checkpoint checkpoint() {
+        return lock.get(() -> {
+            pinned.pin(manifest.tables());
+            return new Checkpoint(disk, pinned, manifest);
+        });
     }
 
     /** Deletes the files of a table that no manifest names any more, at the latest when no checkpoint holds them. */
@@ -154,23 +158,25 @@ final class Catalog {
      *
      * @throws CancellationException when closed; nothing happened
      */
-    synchronized void commit(UnaryOperator<Manifest> change) {
-        if (closed) {
-            throw new CancellationException("the store is closed");
-        }
-        Manifest next = change.apply(manifest);
-        disk.syncDirectory();
-        try (Disk.Output out = disk.create(ASIDE)) {
-            out.write(0, ByteBuffer.wrap(next.encode()));
-            out.sync();
-        }
-        disk.rename(ASIDE, Manifest.FILE);
-        disk.syncDirectory();
-        manifest = next;
+    void commit(UnaryOperator<Manifest> change) {
+        lock.run(() -> {
+            if (closed) {
+                throw new CancellationException("the store is closed");
+            }
+            Manifest next = change.apply(manifest);
+            disk.syncDirectory();
+            try (Disk.Output out = disk.create(ASIDE)) {
+                out.write(0, ByteBuffer.wrap(next.encode()));
+                out.sync();
+            }
+            disk.rename(ASIDE, Manifest.FILE);
+            disk.syncDirectory();
+            manifest = next;
+        });
     }
 
     /** No commit begins after the return. */
-    synchronized void close() {
-        closed = true;
+    void close() {
+        lock.run(() -> closed = true);
     }
 }

@@ -3,6 +3,7 @@ package dev.parley.store.table;
 import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.table.file.Disk;
 import dev.parley.store.table.file.TableInfo;
+import dev.parley.store.turns.Mutex;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.concurrent.RejectedExecutionException;
 
 /** Keeps the files of tables that a checkpoint names after a merge has replaced them. Any thread. */
 final class PinnedFiles {
+    private final Mutex lock = new Mutex();
     private final Disk disk;
     private final Map<TableInfo, Integer> holders = new HashMap<>();
     private final Set<TableInfo> unwanted = new HashSet<>();
@@ -25,26 +27,30 @@ final class PinnedFiles {
         this.disk = disk;
     }
 
-    synchronized void pin(List<TableInfo> tables) {
-        tables.forEach(table -> holders.merge(table, 1, Integer::sum));
+    void pin(List<TableInfo> tables) {
+        lock.run(() -> tables.forEach(table -> holders.merge(table, 1, Integer::sum)));
     }
 
-    synchronized void unpin(List<TableInfo> tables) {
-        for (TableInfo table : tables) {
-            boolean free = holders.computeIfPresent(table, (info, count) -> count == 1 ? null : count - 1) == null;
-            if (free && unwanted.remove(table)) {
-                delete(table);
+    void unpin(List<TableInfo> tables) {
+        lock.run(() -> {
+            for (TableInfo table : tables) {
+                boolean free = holders.computeIfPresent(table, (info, count) -> count == 1 ? null : count - 1) == null;
+                if (free && unwanted.remove(table)) {
+                    delete(table);
+                }
             }
-        }
+        });
     }
 
     /** No manifest names it and nobody reads it any more: its files go, at once or with the last pin. */
-    synchronized void discard(TableInfo table) {
-        if (holders.containsKey(table)) {
-            unwanted.add(table);
-        } else {
-            delete(table);
-        }
+    void discard(TableInfo table) {
+        lock.run(() -> {
+            if (holders.containsKey(table)) {
+                unwanted.add(table);
+            } else {
+                delete(table);
+            }
+        });
     }
 
     void deleteOn(Executor executor) {

@@ -3,6 +3,7 @@ package dev.parley.store.table;
 import dev.parley.store.storage.DurableDirectories;
 import dev.parley.store.storage.StateStore;
 import dev.parley.store.storage.StoreFailure;
+import dev.parley.store.turns.Mutex;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
  * </pre>
  */
 final class TableDirectory {
+    private final Mutex lock = new Mutex();
     private final Path path;
 
     TableDirectory(Path path) {
@@ -57,16 +59,18 @@ final class TableDirectory {
     /**
      * Puts the incoming directory in the place of this one.
      */
-    synchronized void replace(StateStore.Replaced replaced) {
-        deleteFormer();
-        move(
-                path,
-                switch (replaced) {
-                    case OUTDATED -> former();
-                    case DAMAGED -> aside("damaged-");
-                    case UNVERIFIED -> aside("unverified-");
-                });
-        move(incoming(), path);
+    void replace(StateStore.Replaced replaced) {
+        lock.run(() -> {
+            deleteFormer();
+            move(
+                    path,
+                    switch (replaced) {
+                        case OUTDATED -> former();
+                        case DAMAGED -> aside("damaged-");
+                        case UNVERIFIED -> aside("unverified-");
+                    });
+            move(incoming(), path);
+        });
     }
 
     /** Renames it, so that the next open makes a new one. @return its new name */
@@ -95,8 +99,8 @@ final class TableDirectory {
     }
 
     /** What the last installation left may still be on its way out when the next one comes: one at a time. */
-    synchronized void deleteFormer() {
-        deleteAll(former());
+    void deleteFormer() {
+        lock.run(() -> deleteAll(former()));
     }
 
     static void deleteAll(Path directory) {

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -59,7 +60,8 @@ final class TurnScheduler {
     /** The waiters that have had no effect and have not begun their responses, oldest first. */
     private final SequencedSet<Waiter> refusable = new LinkedHashSet<>();
 
-    private boolean isTimerSet;
+    private final AtomicBoolean isTimerSet = new AtomicBoolean();
+    private volatile boolean needsTimer;
 
     TurnScheduler(int turns, long waitingBytesMax, LongSupplier nanos) {
         this.turns = turns;
@@ -90,7 +92,12 @@ final class TurnScheduler {
     }
 
     /** Lets the work keep its turn, gives it one, queues it or refuses it. The work's state says which. */
-    synchronized void request(PacedWork work, Party party) {
+    void request(PacedWork work, Party party) {
+        decide(work, party);
+        setTimer();
+    }
+
+    private synchronized void decide(PacedWork work, Party party) {
         TurnLane lane = lane(work.kind());
         Turn turn = holders.get(work);
         boolean keepsPlace = work.isHalfDone; // it lost its turn by blocking
@@ -188,8 +195,12 @@ final class TurnScheduler {
             next.work().isHalfDone = true;
             wake(next, State.HOLDING);
         }
-        if (!waiters.isEmpty() && !isTimerSet) {
-            isTimerSet = true;
+        needsTimer = !waiters.isEmpty();
+    }
+
+    /** Called outside the monitor, because the timer has a lock. A set timer renews itself for as long as work waits. */
+    private void setTimer() {
+        if (needsTimer && isTimerSet.compareAndSet(false, true)) {
             TIMER.execute(this::onTimer);
         }
     }
@@ -220,8 +231,13 @@ final class TurnScheduler {
                 .orElseThrow();
     }
 
-    private synchronized void onTimer() {
-        isTimerSet = false;
+    private void onTimer() {
+        isTimerSet.set(false);
+        reclaimTurns();
+        setTimer();
+    }
+
+    private synchronized void reclaimTurns() {
         Map.copyOf(holders).forEach((work, turn) -> {
             boolean isBlocked = work.thread.getState() != Thread.State.RUNNABLE;
             if (work.isTaking ? now() - turn.checkedNanos() > RESUME_NANOS_MAX : isBlocked) {

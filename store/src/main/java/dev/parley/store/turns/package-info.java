@@ -9,9 +9,9 @@
  * they read as a <em>step</em>. A request's first steps are free, and further steps need a turn. Work that is expensive without reading
  * much, such as a password hash, asks for a turn with {@code Turns.take}. Other threads, such as the replica's, never wait.
  *
- * <p>Any read of the tables may therefore wait, or throw {@link dev.parley.store.turns.TurnDenied}. Code that reads them inside
- * {@code synchronized}, where JDK 21 cannot unmount a thread, or under a lock that short requests need, must use {@code Turns.exempt}.
- * The tests' {@code LockedWaitCheck} enforces this.
+ * <p>Any read of the tables may therefore wait, or throw {@link dev.parley.store.turns.TurnDenied}. Code that reads them under a
+ * lock that short requests need must use {@code Turns.exempt}, which the tests' {@code LockedWaitCheck} enforces. That lock must be a
+ * {@link dev.parley.store.turns.Mutex}, because JDK 21 cannot unmount a thread inside {@code synchronized}.
  */
 @NullMarked
 package dev.parley.store.turns;

@@ -9,6 +9,7 @@ import dev.parley.coordination.gossip.RepeatSchedule;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.MemoryBudget;
+import dev.parley.store.turns.Mutex;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +50,7 @@ public final class Groups implements PeerService, AutoCloseable {
     private static final long SAY_EVERY_NANOS = 1_000_000_000;
     private static final int ROUNDS_PER_IDLE_COMPARISON = 3;
 
+    private final Mutex lock = new Mutex();
     private final Mesh mesh;
     private final LongSupplier nanos;
     private final LongSupplier epochMillis;
@@ -103,9 +105,7 @@ public final class Groups implements PeerService, AutoCloseable {
 
     /** The number of members that have joined through this node. */
     public int ownCount() {
-        synchronized (state) {
-            return state.ownCount();
-        }
+        return lock.get(state::ownCount);
     }
 
     /** What became of a member. */
@@ -122,7 +122,7 @@ public final class Groups implements PeerService, AutoCloseable {
      * @param user whose member it is when it joins; empty when nobody said
      */
     public Kept keepAlive(String group, String member, String user, Bytes data, Duration ttl) {
-        synchronized (state) {
+        return lock.get(() -> {
             boolean known = state.find(group, member).isPresent();
             int bytes = state.ownBytesWith(group, member, user, data);
             if (!known && state.ownCount() >= OWN_MAX || bytes > OWN_BYTES_MAX && bytes > state.ownBytes()) {
@@ -135,7 +135,7 @@ public final class Groups implements PeerService, AutoCloseable {
                 LockSupport.unpark(keeper);
             }
             return known ? Kept.KEPT_ALIVE : Kept.JOINED;
-        }
+        });
     }
 
     /**
@@ -162,15 +162,11 @@ public final class Groups implements PeerService, AutoCloseable {
 
     /** Members that joined through any reachable node, in the order of their names. */
     public List<GroupMember> members(String group) {
-        synchronized (state) {
-            return state.members(group, false);
-        }
+        return lock.get(() -> state.members(group, false));
     }
 
     public Optional<GroupMember> find(String group, String member) {
-        synchronized (state) {
-            return state.find(group, member);
-        }
+        return lock.get(() -> state.find(group, member));
     }
 
     /** Whose member it is; empty when there is none, or nobody said. */
@@ -180,9 +176,7 @@ public final class Groups implements PeerService, AutoCloseable {
 
     /** Members that joined through this node. */
     public List<GroupMember> localMembers(String group) {
-        synchronized (state) {
-            return state.members(group, true);
-        }
+        return lock.get(() -> state.members(group, true));
     }
 
     /**
@@ -192,28 +186,26 @@ public final class Groups implements PeerService, AutoCloseable {
      * @return ends it
      */
     public AutoCloseable listen(String group, Consumer<List<GroupEvent>> listener) {
-        synchronized (state) {
-            listeners
-                    .computeIfAbsent(group, none -> new CopyOnWriteArrayList<>())
-                    .add(listener);
-        }
+        lock.run(() -> listeners
+                .computeIfAbsent(group, none -> new CopyOnWriteArrayList<>())
+                .add(listener));
         return () -> {
-            synchronized (state) {
+            lock.run(() -> {
                 listeners.computeIfPresent(group, (name, list) -> {
                     list.remove(listener);
                     return list.isEmpty() ? null : list;
                 });
-            }
+            });
         };
     }
 
     /** Sends a message to all who listen to the group, on every reachable node. @return how many members it has */
     public int broadcast(String group, Bytes data) {
-        synchronized (state) {
+        return lock.get(() -> {
             mesh.sendToAll(SERVICE, Priority.EVENTS, new GroupMessage.Broadcast(group, data).encode());
             tell(Map.of(group, List.of(new GroupEvent.Message(mesh.self().node(), data))));
             return state.sizes().getOrDefault(group, 0);
-        }
+        });
     }
 
     // -- between nodes ------------------------------------------------------------------------------------------------
@@ -224,12 +216,13 @@ public final class Groups implements PeerService, AutoCloseable {
     }
 
     private GroupState.Outcome settle(Step step) {
-        synchronized (state) { // so that changes are sent, and told, in the order of their versions
+        // Under the lock, changes are sent and reported in the order of their versions.
+        return lock.get(() -> {
             GroupState.Outcome outcome = step.take();
             outcome.toPeers().ifPresent(message -> mesh.sendToAll(SERVICE, Priority.CONTROL, message.encode()));
             tell(outcome.events());
             return outcome;
-        }
+        });
     }
 
     private void tell(Map<String, List<GroupEvent>> events) {
@@ -260,7 +253,7 @@ public final class Groups implements PeerService, AutoCloseable {
 
     private void sendEverything(String node) {
         barrier.announce(node);
-        synchronized (state) {
+        lock.run(() -> {
             List<GroupEntry> part = new ArrayList<>();
             int bytes = 0;
             boolean first = true;
@@ -275,7 +268,7 @@ public final class Groups implements PeerService, AutoCloseable {
                 bytes += entry.bytes();
             }
             send(node, new GroupMessage.Whole(state.version(), first, true, part));
-        }
+        });
     }
 
     private void send(String node, GroupMessage message) {
@@ -299,18 +292,16 @@ public final class Groups implements PeerService, AutoCloseable {
         var schedule = new RepeatSchedule(ROUNDS_PER_IDLE_COMPARISON);
         while (!closed.get()) {
             settle(() -> state.expire(nanos.getAsLong()));
-            boolean expires;
-            synchronized (state) {
-                expires = state.expires();
-                if (nanos.getAsLong() - saidNanos >= SAY_EVERY_NANOS) {
-                    saidNanos = nanos.getAsLong();
+            if (nanos.getAsLong() - saidNanos >= SAY_EVERY_NANOS) {
+                saidNanos = nanos.getAsLong();
+                lock.run(() -> {
                     settle(state::dropSettledFarewells);
                     if (schedule.isDue(state.version(), mesh.reachable())) {
                         mesh.sendToAll(SERVICE, Priority.CONTROL, new GroupMessage.Newest(state.version()).encode());
                     }
-                }
+                });
             }
-            LockSupport.parkNanos(expires ? LOOK_EVERY_NANOS : SAY_EVERY_NANOS);
+            LockSupport.parkNanos(lock.get(state::expires) ? LOOK_EVERY_NANOS : SAY_EVERY_NANOS);
         }
     }
 

@@ -7,6 +7,7 @@ import dev.parley.coordination.process.ProcessHost.LogListener;
 import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.data.Texts;
 import dev.parley.store.memory.MemoryAccount;
+import dev.parley.store.turns.Mutex;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,6 +45,7 @@ final class Outputs implements AutoCloseable {
     /** A voice lives for as long as a sink, a follower or a task refers to it. A later one continues from the files. */
     private final Map<String, WeakReference<Voice>> voices = new ConcurrentHashMap<>();
 
+    private final Mutex voicesLock = new Mutex();
     private final BlockingQueue<Task> tasks = new LinkedBlockingQueue<>();
     private final Map<String, List<LogListener>> listeners = new HashMap<>();
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -78,7 +80,7 @@ final class Outputs implements AutoCloseable {
         private final OutputFiles files;
         private final LineBuffer waiting = new LineBuffer(LINES_WAITING_MAX, CHARS_WAITING_MAX, memory);
         private final AtomicBoolean announced = new AtomicBoolean();
-        private final Object order = new Object();
+        private final Mutex order = new Mutex();
         private long next;
         private long written; // of the writer's thread alone
 
@@ -91,18 +93,15 @@ final class Outputs implements AutoCloseable {
 
         /** Number of the next line. */
         long next() {
-            synchronized (order) {
-                return next;
-            }
+            return order.get(() -> next);
         }
 
         void say(String stream, String text) {
             String line = Texts.wellFormed(Texts.shortened(text, TEXT_CHARS_MAX))
                     .replace('\n', ' ')
                     .replace('\r', ' ');
-            synchronized (order) { // the lines wait in the order of their numbers
-                waiting.add(new LogLine(next++, epochMillis.getAsLong(), stream, line));
-            }
+            // The lines wait in the order of their numbers.
+            order.run(() -> waiting.add(new LogLine(next++, epochMillis.getAsLong(), stream, line)));
             if (announced.compareAndSet(false, true)) {
                 tasks.add(new Task.Write(this));
             }
@@ -126,16 +125,18 @@ final class Outputs implements AutoCloseable {
         return voice(name)::say;
     }
 
-    /** Synchronized so that a process never has two voices, which would give two lines the same number. */
-    private synchronized Voice voice(String name) {
-        WeakReference<Voice> known = voices.get(name);
-        Voice voice = known == null ? null : known.get();
-        if (voice == null) {
-            voices.values().removeIf(unused -> unused.refersTo(null));
-            voice = new Voice(name);
-            voices.put(name, new WeakReference<>(voice));
-        }
-        return voice;
+    /** Locked so that a process never has two voices, which would give two lines the same number. */
+    private Voice voice(String name) {
+        return voicesLock.get(() -> {
+            WeakReference<Voice> known = voices.get(name);
+            Voice voice = known == null ? null : known.get();
+            if (voice == null) {
+                voices.values().removeIf(unused -> unused.refersTo(null));
+                voice = new Voice(name);
+                voices.put(name, new WeakReference<>(voice));
+            }
+            return voice;
+        });
     }
 
     /** Whether anything of this process is still kept in memory. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.parley.coordination.zookeeper.server.JvmSettings;
 import dev.parley.coordination.zookeeper.server.ServingMember;
+import dev.parley.store.turns.Mutex;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,7 +51,7 @@ public final class EnsembleConnection implements AutoCloseable {
     private volatile boolean suspended;
 
     private final ConnectionConfig config;
-    private final Object lock = new Object();
+    private final Mutex lock = new Mutex();
     private final List<SessionListener> listeners = new ArrayList<>();
     private final CuratorFramework curator;
     private final LoginRetry login;
@@ -191,9 +192,7 @@ public final class EnsembleConnection implements AutoCloseable {
     }
 
     private Optional<ZooKeeper> connectedClient() {
-        synchronized (lock) {
-            return connected ? Optional.of(current.zooKeeper()) : Optional.empty();
-        }
+        return lock.get(() -> connected ? Optional.of(current.zooKeeper()) : Optional.empty());
     }
 
     private static Future<Boolean> ping(ZooKeeper client) {
@@ -347,29 +346,27 @@ public final class EnsembleConnection implements AutoCloseable {
 
     /** From now on told what happens; first, at once, that it is connected, if it is. */
     public void addListener(SessionListener listener) {
-        synchronized (lock) {
+        lock.run(() -> {
             listeners.add(listener);
             if (connected) {
                 listener.connected(current.zooKeeper(), session);
             }
-        }
+        });
     }
 
     /** No call arrives after the return, unless made from within one. */
     public void removeListener(SessionListener listener) {
-        synchronized (lock) {
-            listeners.remove(listener);
-        }
+        lock.run(() -> listeners.remove(listener));
     }
 
     /** Ends the session: ephemeral znodes vanish at once. May be called twice. */
     @Override
     public void close() {
         login.close();
-        synchronized (lock) {
+        lock.run(() -> {
             becomeDisconnected();
             current = Handle.NONE;
-        }
+        });
         heartbeats.interrupt();
         curator.close();
     }
@@ -378,7 +375,7 @@ public final class EnsembleConnection implements AutoCloseable {
         if (event.getType() != Watcher.Event.EventType.None) {
             return;
         }
-        synchronized (lock) {
+        lock.run(() -> {
             if (handle != current) {
                 return;
             }
@@ -392,7 +389,7 @@ public final class EnsembleConnection implements AutoCloseable {
                 case SaslAuthenticated -> login.succeeded();
                 default -> {} // read-only mode is not used
             }
-        }
+        });
     }
 
     private void becomeConnected(ZooKeeper zooKeeper) {
@@ -444,10 +441,10 @@ public final class EnsembleConnection implements AutoCloseable {
                 ZKClientConfig clientConfig)
                 throws Exception {
             Handle handle = new Handle(new CompletableFuture<>());
-            synchronized (lock) {
+            lock.run(() -> {
                 becomeDisconnected();
                 current = handle;
-            }
+            });
             Watcher watcher = event -> {
                 onEvent(handle, event);
                 curatorWatcher.process(event);

@@ -1,6 +1,7 @@
 package dev.parley.coordination.zookeeper.recipe;
 
 import dev.parley.coordination.zookeeper.connection.EnsembleConnection;
+import dev.parley.store.turns.Mutex;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
@@ -21,7 +22,7 @@ public final class LeaderHint implements AutoCloseable {
     private final EnsembleConnection connection;
     private final String node;
     private final Campaign campaign;
-    private final Object lock = new Object();
+    private final Mutex lock = new Mutex();
 
     // Guarded by lock.
     private Optional<LeaderLatch> latch = Optional.empty();
@@ -47,7 +48,7 @@ public final class LeaderHint implements AutoCloseable {
 
     /** Takes part, behind all who do already. Without effect while it does. */
     public void stand() {
-        synchronized (lock) {
+        lock.run(() -> {
             if (closed || latch.isPresent()) {
                 return;
             }
@@ -70,16 +71,16 @@ public final class LeaderHint implements AutoCloseable {
             } catch (Exception failure) {
                 throw new IllegalStateException("could not start the leader latch", failure);
             }
-        }
+        });
     }
 
     /** Stops taking part; another node is told next. {@link #stand} begins again, at the end of the line. */
     public void resign() {
-        Optional<LeaderLatch> left;
-        synchronized (lock) {
-            left = latch;
+        Optional<LeaderLatch> left = lock.get(() -> {
+            Optional<LeaderLatch> entered = latch;
             latch = Optional.empty();
-        }
+            return entered;
+        });
         try {
             if (left.isPresent()) {
                 left.get().close();
@@ -91,17 +92,13 @@ public final class LeaderHint implements AutoCloseable {
 
     /** Whether this node is taking part. */
     public boolean isStanding() {
-        synchronized (lock) {
-            return latch.isPresent();
-        }
+        return lock.get(() -> latch.isPresent());
     }
 
     /** As {@link #resign}, for good. May be called twice. */
     @Override
     public void close() {
-        synchronized (lock) {
-            closed = true;
-        }
+        lock.run(() -> closed = true);
         resign();
     }
 }

@@ -1,6 +1,7 @@
 package dev.parley.coordination.zookeeper.server;
 
 import dev.parley.store.storage.FullDiskWait;
+import dev.parley.store.turns.Mutex;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -31,6 +32,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
 
     private static final long SPACE_CHECKED_EVERY_MILLIS = 200;
 
+    private final Mutex lock = new Mutex();
     private final EmbeddedConfig config;
     private final LocalDisk disk;
     private final MembershipStore memberships;
@@ -266,20 +268,22 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
      * @param self this server as the others will reach it
      * @throws ServerStartException if one of its ports is taken; it then continues as it was
      */
-    public synchronized void leaveStandalone(EmbeddedConfig.Peer self) {
-        if (closed.get() || diskFull.get() || !isStandalone(config, memberships)) {
-            return;
-        }
-        MemberPorts.awaitFree(self);
-        memberships.save(MembershipStore.Agreement.of(
-                Membership.ofOnly(self, new ZooKeeperDirectory(config.dataDir()).acceptedEpoch())));
-        try {
-            server.close();
-            prepare(config, memberships, false);
-            server = startServer(config);
-        } catch (RuntimeException failure) {
-            fault(String.valueOf(failure.getMessage()));
-        }
+    public void leaveStandalone(EmbeddedConfig.Peer self) {
+        lock.run(() -> {
+            if (closed.get() || diskFull.get() || !isStandalone(config, memberships)) {
+                return;
+            }
+            MemberPorts.awaitFree(self);
+            memberships.save(MembershipStore.Agreement.of(
+                    Membership.ofOnly(self, new ZooKeeperDirectory(config.dataDir()).acceptedEpoch())));
+            try {
+                server.close();
+                prepare(config, memberships, false);
+                server = startServer(config);
+            } catch (RuntimeException failure) {
+                fault(String.valueOf(failure.getMessage()));
+            }
+        });
     }
 
     // -- when ZooKeeper cannot go on --------------------------------------------------------------------------------
@@ -320,13 +324,11 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
                 failure.getMessage());
         try {
             started.await();
-            synchronized (this) {
-                server.close();
-            }
+            lock.run(() -> server.close());
             while (!closed.get() && disk.freeBytes(config.dataDir()) < 2 * DurableSnapLog.SPACE_BYTES_MIN) {
                 Thread.sleep(SPACE_CHECKED_EVERY_MILLIS);
             }
-            synchronized (this) {
+            lock.run(() -> {
                 if (!closed.get()) {
                     var directory = new ZooKeeperDirectory(config.dataDir());
                     Optional<LogScanResult.Damaged> damage = directory.inspect();
@@ -339,7 +341,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
                     server = startServer(config);
                     LOG.atInfo().log("this node's ZooKeeper server restarted");
                 }
-            }
+            });
         } catch (RuntimeException unexpected) {
             fault(String.valueOf(unexpected.getMessage()));
         } catch (InterruptedException interrupted) {
@@ -413,9 +415,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     public void close() {
         if (closed.compareAndSet(false, true)) {
             JvmSettings.forgetExitListener(exitListener);
-            synchronized (this) {
-                server.close();
-            }
+            lock.run(() -> server.close());
         }
     }
 }

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +37,8 @@ import org.jspecify.annotations.Nullable;
 public final class BindingCache {
     private static final System.Logger LOG = System.getLogger(BindingCache.class.getName());
     private static final int FORMAT = 1;
+
+    private final ReentrantLock lock = new ReentrantLock();
 
     /** Null if the client has no cache. */
     private final @Nullable Path file;
@@ -82,31 +85,37 @@ public final class BindingCache {
         this.subject = subject;
     }
 
-    public synchronized Optional<BoundState> load() {
-        if (file == null) {
-            return Optional.empty();
-        }
+    public Optional<BoundState> load() {
+        lock.lock();
         try {
-            JsonNode json = VerbatimJson.parse(Files.readAllBytes(file));
-            if (json.path("format").asInt() == FORMAT && json.path("fragments").isArray()) {
-                JsonNode attempt = json.path("attempt");
-                contents = new Contents(
-                        decode(json),
-                        json.has("started") ? decode(json.path("started")) : null,
-                        attempt.isObject()
-                                ? new Attempt(
-                                        attempt.path("digest").asText(),
-                                        attempt.path("pid").asLong())
-                                : null);
-                return Optional.ofNullable(contents.newest());
+            if (file == null) {
+                return Optional.empty();
             }
-            LOG.log(Level.WARNING, "ignoring " + file + ", which is damaged or was written by a later version");
-        } catch (NoSuchFileException firstStart) {
+            try {
+                JsonNode json = VerbatimJson.parse(Files.readAllBytes(file));
+                if (json.path("format").asInt() == FORMAT
+                        && json.path("fragments").isArray()) {
+                    JsonNode attempt = json.path("attempt");
+                    contents = new Contents(
+                            decode(json),
+                            json.has("started") ? decode(json.path("started")) : null,
+                            attempt.isObject()
+                                    ? new Attempt(
+                                            attempt.path("digest").asText(),
+                                            attempt.path("pid").asLong())
+                                    : null);
+                    return Optional.ofNullable(contents.newest());
+                }
+                LOG.log(Level.WARNING, "ignoring " + file + ", which is damaged or was written by a later version");
+            } catch (NoSuchFileException firstStart) {
+                return Optional.empty();
+            } catch (IOException unreadable) {
+                LOG.log(Level.WARNING, "cannot read the cache " + file + ": " + unreadable);
+            }
             return Optional.empty();
-        } catch (IOException unreadable) {
-            LOG.log(Level.WARNING, "cannot read the cache " + file + ": " + unreadable);
+        } finally {
+            lock.unlock();
         }
-        return Optional.empty();
     }
 
     /**
@@ -115,42 +124,62 @@ public final class BindingCache {
      * @param stable the state to start with, unless it belongs to a roll-out, which a failed start rejects
      * @return the state to start with instead, if the previous start has failed with these values
      */
-    public synchronized Optional<BoundState> beginStart(Optional<BoundState> stable) {
-        if (beforeStart != null) {
-            return Optional.empty();
+    public Optional<BoundState> beginStart(Optional<BoundState> stable) {
+        lock.lock();
+        try {
+            if (beforeStart != null) {
+                return Optional.empty();
+            }
+            BoundState started = contents.started() == null ? contents.newest() : contents.started();
+            contents = new Contents(contents.newest(), started, contents.attempt());
+            beforeStart = contents;
+            if (started == null
+                    || stable.isEmpty()
+                    || started.fragments().equals(stable.get().fragments())) {
+                return Optional.empty();
+            }
+            Attempt attempt = Attempt.with(stable.get());
+            boolean hasFailed = contents.attempt() != null && contents.attempt().hasFailedLike(attempt);
+            // The values may not have been the cause, so failing starts alternate between both states.
+            beforeStart = new Contents(contents.newest(), started, hasFailed ? null : attempt);
+            write(beforeStart);
+            return hasFailed ? Optional.of(started) : Optional.empty();
+        } finally {
+            lock.unlock();
         }
-        BoundState started = contents.started() == null ? contents.newest() : contents.started();
-        contents = new Contents(contents.newest(), started, contents.attempt());
-        beforeStart = contents;
-        if (started == null
-                || stable.isEmpty()
-                || started.fragments().equals(stable.get().fragments())) {
-            return Optional.empty();
-        }
-        Attempt attempt = Attempt.with(stable.get());
-        boolean hasFailed = contents.attempt() != null && contents.attempt().hasFailedLike(attempt);
-        // The values may not have been the cause, so failing starts alternate between both states.
-        beforeStart = new Contents(contents.newest(), started, hasFailed ? null : attempt);
-        write(beforeStart);
-        return hasFailed ? Optional.of(started) : Optional.empty();
     }
 
     /** The program has started with these stable values. */
-    public synchronized void started(BoundState state) {
-        BoundState newest = contents.newest();
-        write(new Contents(newest == null || newest.revision() <= state.revision() ? state : newest, state, null));
-    }
-
-    /** Reverts the file to what it held when the start began, and leaves it at that. */
-    public synchronized void startFailed() {
-        if (beforeStart != null) {
-            write(beforeStart);
-            hasStartFailed = true;
+    public void started(BoundState state) {
+        lock.lock();
+        try {
+            BoundState newest = contents.newest();
+            write(new Contents(newest == null || newest.revision() <= state.revision() ? state : newest, state, null));
+        } finally {
+            lock.unlock();
         }
     }
 
-    public synchronized void store(BoundState state) {
-        write(new Contents(state, contents.started(), null));
+    /** Reverts the file to what it held when the start began, and leaves it at that. */
+    public void startFailed() {
+        lock.lock();
+        try {
+            if (beforeStart != null) {
+                write(beforeStart);
+                hasStartFailed = true;
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    public void store(BoundState state) {
+        lock.lock();
+        try {
+            write(new Contents(state, contents.started(), null));
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Replaces the file atomically, so that a crash leaves either the old contents or the new ones. */
@@ -176,23 +205,33 @@ public final class BindingCache {
     }
 
     /** Writes the file again after {@link #suspend}. */
-    public synchronized void resume() {
-        isSuspended = false;
-        if (hasStored) {
-            write(contents);
+    public void resume() {
+        lock.lock();
+        try {
+            isSuspended = false;
+            if (hasStored) {
+                write(contents);
+            }
+        } finally {
+            lock.unlock();
         }
     }
 
     /** Deletes the file, and writes none until {@link #resume}. */
-    public synchronized void suspend() {
-        isSuspended = true;
-        written = null;
+    public void suspend() {
+        lock.lock();
         try {
-            if (file != null) {
-                Files.deleteIfExists(file);
+            isSuspended = true;
+            written = null;
+            try {
+                if (file != null) {
+                    Files.deleteIfExists(file);
+                }
+            } catch (IOException failure) {
+                LOG.log(Level.WARNING, "cannot delete the cache " + file + ": " + failure);
             }
-        } catch (IOException failure) {
-            LOG.log(Level.WARNING, "cannot delete the cache " + file + ": " + failure);
+        } finally {
+            lock.unlock();
         }
     }
 

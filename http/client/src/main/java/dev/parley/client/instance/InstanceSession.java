@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,9 @@ public final class InstanceSession<T extends InstanceConfig> {
         }
     }
 
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition stateChanged = lock.newCondition();
+
     /** Identifies this process, so that the cluster notices when the instance restarts without having left. */
     private final String session = UUID.randomUUID().toString();
 
@@ -77,99 +81,175 @@ public final class InstanceSession<T extends InstanceConfig> {
     }
 
     /** @param follows false to stop after the first values, and report nothing */
-    public synchronized void start(String threadName, boolean follows) {
-        thread = new Thread(() -> run(follows), threadName);
-        thread.setDaemon(true);
-        thread.start();
+    public void start(String threadName, boolean follows) {
+        lock.lock();
+        try {
+            thread = new Thread(() -> run(follows), threadName);
+            thread.setDaemon(true);
+            thread.start();
+        } finally {
+            lock.unlock();
+        }
     }
 
-    public synchronized boolean hasOffer() {
-        return offer != null;
+    public boolean hasOffer() {
+        lock.lock();
+        try {
+            return offer != null;
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** The newest values since the last call. */
-    public synchronized Optional<Offer<T>> take() {
-        Optional<Offer<T>> taken = Optional.ofNullable(offer);
-        offer = null;
-        return taken;
+    public Optional<Offer<T>> take() {
+        lock.lock();
+        try {
+            Optional<Offer<T>> taken = Optional.ofNullable(offer);
+            offer = null;
+            return taken;
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Why the last request failed, if it did. */
-    public synchronized Optional<RuntimeException> failure() {
-        return Optional.ofNullable(failure);
+    public Optional<RuntimeException> failure() {
+        lock.lock();
+        try {
+            return Optional.ofNullable(failure);
+        } finally {
+            lock.unlock();
+        }
     }
 
-    public synchronized boolean isOnTrial() {
-        return machine.isOnTrial();
+    public boolean isOnTrial() {
+        lock.lock();
+        try {
+            return machine.isOnTrial();
+        } finally {
+            lock.unlock();
+        }
     }
 
-    public synchronized boolean needsCheck() {
-        return machine.needsCheck();
+    public boolean needsCheck() {
+        lock.lock();
+        try {
+            return machine.needsCheck();
+        } finally {
+            lock.unlock();
+        }
     }
 
-    public synchronized void accepted(ConfigVersion version, RestartNeed restart) {
-        version.restart = restart;
-        accepted(version);
+    public void accepted(ConfigVersion version, RestartNeed restart) {
+        lock.lock();
+        try {
+            version.restart = restart;
+            accepted(version);
+        } finally {
+            lock.unlock();
+        }
     }
 
-    public synchronized void accepted(ConfigVersion version) {
-        machine.accepted(version);
-        changed();
+    public void accepted(ConfigVersion version) {
+        lock.lock();
+        try {
+            machine.accepted(version);
+            changed();
+        } finally {
+            lock.unlock();
+        }
     }
 
-    public synchronized void checked(ConfigVersion version, boolean passed) {
-        machine.checked(version, passed);
-        changed();
+    public void checked(ConfigVersion version, boolean passed) {
+        lock.lock();
+        try {
+            machine.checked(version, passed);
+            changed();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** The caller must discard newer values that it has taken. The response to the rejection brings the current ones. */
-    public synchronized void rejected(ConfigVersion version, String reason) {
-        int end = Math.min(reason.length(), REASON_CHARS_MAX);
-        boolean splitsPair = end < reason.length() && Character.isLowSurrogate(reason.charAt(end));
-        if (machine.rejected(version, reason.substring(0, splitsPair ? end - 1 : end))) {
-            offer = null;
-            changed();
+    public void rejected(ConfigVersion version, String reason) {
+        lock.lock();
+        try {
+            int end = Math.min(reason.length(), REASON_CHARS_MAX);
+            boolean splitsPair = end < reason.length() && Character.isLowSurrogate(reason.charAt(end));
+            if (machine.rejected(version, reason.substring(0, splitsPair ? end - 1 : end))) {
+                offer = null;
+                changed();
+            }
+        } finally {
+            lock.unlock();
         }
     }
 
     /** Explains in the following polls why the program has no verdict yet. An empty reason ends that. */
-    public synchronized void delayed(String reason) {
-        machine.delayed(reason);
+    public void delayed(String reason) {
+        lock.lock();
+        try {
+            machine.delayed(reason);
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Announces the end of the instance, without saying whether the program has failed. */
-    public synchronized void leave() {
-        machine.leave();
-        changed();
+    public void leave() {
+        lock.lock();
+        try {
+            machine.leave();
+            changed();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Announces an end that is known not to be a failure, so that any other instance may take over as a canary. */
-    public synchronized void leaveOrderly() {
-        machine.leaveOrderly();
-        changed();
+    public void leaveOrderly() {
+        lock.lock();
+        try {
+            machine.leaveOrderly();
+            changed();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Lets a closed session deliver what it has been told since. The caller must close it again. */
     public void reopen() throws InterruptedException {
         Thread previous;
-        synchronized (this) {
+        lock.lock();
+        try {
             previous = isClosed && machine.owesReport() && failure == null ? thread : null;
+        } finally {
+            lock.unlock();
         }
         if (previous != null) {
             previous.join(FAREWELL_TIMEOUT.toMillis());
-            synchronized (this) {
+            lock.lock();
+            try {
                 if (!previous.isAlive()) {
                     isClosed = false;
                     isCancelled = false;
                     start(previous.getName(), true);
                 }
+            } finally {
+                lock.unlock();
             }
         }
     }
 
     /** The rejections of roll-outs that no node has confirmed, as a JSON array. */
-    public synchronized JsonNode undelivered() {
-        return StoredRejections.encode(machine.undelivered());
+    public JsonNode undelivered() {
+        lock.lock();
+        try {
+            return StoredRejections.encode(machine.undelivered());
+        } finally {
+            lock.unlock();
+        }
     }
 
     /**
@@ -177,51 +257,71 @@ public final class InstanceSession<T extends InstanceConfig> {
      *
      * @return false if a report that matters was not delivered
      */
-    public synchronized boolean close(Duration timeout) {
-        leave();
-        // A program that is stopping often interrupts its threads.
-        boolean isInterrupted = Thread.interrupted();
+    public boolean close(Duration timeout) {
+        lock.lock();
         try {
-            await(() -> isClosed || !machine.owesReport(), timeout);
-            await(() -> isClosed || failure != null || machine.next().isEmpty(), FAREWELL_TIMEOUT);
-        } catch (InterruptedException again) {
-            isInterrupted = true;
+            leave();
+            // A program that is stopping often interrupts its threads.
+            boolean isInterrupted = Thread.interrupted();
+            try {
+                await(() -> isClosed || !machine.owesReport(), timeout);
+                await(() -> isClosed || failure != null || machine.next().isEmpty(), FAREWELL_TIMEOUT);
+            } catch (InterruptedException again) {
+                isInterrupted = true;
+            }
+            boolean isComplete = isClosed || !machine.owesReport();
+            isClosed = true;
+            cancel();
+            changed();
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+            return isComplete;
+        } finally {
+            lock.unlock();
         }
-        boolean isComplete = isClosed || !machine.owesReport();
-        isClosed = true;
-        cancel();
-        changed();
-        if (isInterrupted) {
-            Thread.currentThread().interrupt();
-        }
-        return isComplete;
     }
 
     /** Waits for a condition, which is evaluated under this session's lock after each change. Returns false after the timeout. */
-    public synchronized boolean await(BooleanSupplier condition, Duration timeout) throws InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (deadline - System.nanoTime() <= 0) {
-                return false;
+    public boolean await(BooleanSupplier condition, Duration timeout) throws InterruptedException {
+        lock.lock();
+        try {
+            long deadline = System.nanoTime() + timeout.toNanos();
+            while (!condition.getAsBoolean()) {
+                if (deadline - System.nanoTime() <= 0) {
+                    return false;
+                }
+                stateChanged.awaitNanos(deadline - System.nanoTime());
             }
-            TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+            return true;
+        } finally {
+            lock.unlock();
         }
-        return true;
     }
 
     /** Makes {@link #await} evaluate its condition again. */
-    public synchronized void changed() {
-        if (waiting != null && machine.isOutdated(waiting)) {
-            cancel();
+    public void changed() {
+        lock.lock();
+        try {
+            if (waiting != null && machine.isOutdated(waiting)) {
+                cancel();
+            }
+            stateChanged.signalAll();
+            listener.run();
+        } finally {
+            lock.unlock();
         }
-        notifyAll();
-        listener.run();
     }
 
-    private synchronized void cancel() {
-        if (thread != null && !isCancelled) {
-            isCancelled = true;
-            thread.interrupt();
+    private void cancel() {
+        lock.lock();
+        try {
+            if (thread != null && !isCancelled) {
+                isCancelled = true;
+                thread.interrupt();
+            }
+        } finally {
+            lock.unlock();
         }
     }
 
@@ -247,12 +347,17 @@ public final class InstanceSession<T extends InstanceConfig> {
     }
 
     /** @return empty once the session is closed */
-    private synchronized Optional<Poll> awaitNext() throws InterruptedException {
-        await(() -> isClosed || machine.next().isPresent(), FOREVER);
-        await(() -> isClosed || !machine.needsCheck(), CHECK_GRACE);
-        Optional<Poll> next = isClosed ? Optional.empty() : machine.next();
-        waiting = next.filter(Poll::waits).orElse(null);
-        return next;
+    private Optional<Poll> awaitNext() throws InterruptedException {
+        lock.lock();
+        try {
+            await(() -> isClosed || machine.next().isPresent(), FOREVER);
+            await(() -> isClosed || !machine.needsCheck(), CHECK_GRACE);
+            Optional<Poll> next = isClosed ? Optional.empty() : machine.next();
+            waiting = next.filter(Poll::waits).orElse(null);
+            return next;
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** @param offer empty if the values have not changed */
@@ -293,8 +398,15 @@ public final class InstanceSession<T extends InstanceConfig> {
     }
 
     /** A program that is leaving needs no other values after a separate report has delivered its rejection. */
-    private synchronized boolean isLastRejection(Poll poll, Poll rest) {
-        return machine.isLeaving() && poll.verdict() == Poll.Verdict.REJECTED && rest.verdict() == Poll.Verdict.TRYING;
+    private boolean isLastRejection(Poll poll, Poll rest) {
+        lock.lock();
+        try {
+            return machine.isLeaving()
+                    && poll.verdict() == Poll.Verdict.REJECTED
+                    && rest.verdict() == Poll.Verdict.TRYING;
+        } finally {
+            lock.unlock();
+        }
     }
 
     private static boolean isSame(ConfigVersion one, ConfigVersion other) {
@@ -305,28 +417,39 @@ public final class InstanceSession<T extends InstanceConfig> {
     }
 
     /** @return whether the previous request had failed */
-    private synchronized boolean succeeded(Poll poll, PollResult<T> result, boolean follows) {
-        endRequest();
-        Offer<T> received = result.offer().orElse(null);
-        if (received == null) {
-            machine.unchanged(poll, result.etag());
-        } else if (machine.received(poll, received.version(), received.config().overrides())) {
-            offer = received;
+    private boolean succeeded(Poll poll, PollResult<T> result, boolean follows) {
+        lock.lock();
+        try {
+            endRequest();
+            Offer<T> received = result.offer().orElse(null);
+            if (received == null) {
+                machine.unchanged(poll, result.etag());
+            } else if (machine.received(
+                    poll, received.version(), received.config().overrides())) {
+                offer = received;
+            }
+            boolean hasRecovered = failure != null;
+            failure = null;
+            isClosed |= !follows;
+            changed();
+            return hasRecovered;
+        } finally {
+            lock.unlock();
         }
-        boolean hasRecovered = failure != null;
-        failure = null;
-        isClosed |= !follows;
-        changed();
-        return hasRecovered;
     }
 
     /** @return whether the request was cancelled */
-    private synchronized boolean endRequest() {
-        boolean wasCancelled = isCancelled;
-        waiting = null;
-        isCancelled = false;
-        Thread.interrupted(); // clears the interrupt of cancel()
-        return wasCancelled || isClosed;
+    private boolean endRequest() {
+        lock.lock();
+        try {
+            boolean wasCancelled = isCancelled;
+            waiting = null;
+            isCancelled = false;
+            Thread.interrupted(); // clears the interrupt of cancel()
+            return wasCancelled || isClosed;
+        } finally {
+            lock.unlock();
+        }
     }
 
     private void retryLater(Poll poll, RuntimeException thrown) throws InterruptedException {
@@ -334,12 +457,15 @@ public final class InstanceSession<T extends InstanceConfig> {
             return;
         }
         Duration delay = source.failed(thrown);
-        synchronized (this) {
+        lock.lock();
+        try {
             failure = thrown;
             changed();
             pause(poll, delay);
             machine.expireCheck();
             changed();
+        } finally {
+            lock.unlock();
         }
     }
 

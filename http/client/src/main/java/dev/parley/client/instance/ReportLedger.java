@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
@@ -25,7 +26,7 @@ public final class ReportLedger {
     private final Set<Account> openAccounts = new HashSet<>();
 
     /** Held while a report is sent, so that one binding's older "applied" cannot overtake another binding's rejection. */
-    private final Object sending = new Object();
+    private final ReentrantLock sending = new ReentrantLock();
 
     /**
      * @param version of the scope's entries at that revision
@@ -88,8 +89,11 @@ public final class ReportLedger {
         /** Sends the reports that this binding owes. If {@code send} throws, the rest are still owed. */
         public void flush(BiConsumer<String, Verdict> send) {
             for (String scope : unsent()) {
-                synchronized (sending) {
+                sending.lock();
+                try {
                     report(scope).ifPresent(verdict -> send.accept(scope, verdict));
+                } finally {
+                    sending.unlock();
                 }
                 markSent(scope);
             }

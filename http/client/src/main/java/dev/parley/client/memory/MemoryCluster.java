@@ -14,8 +14,9 @@ import java.util.Enumeration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -25,6 +26,8 @@ public final class MemoryCluster {
     private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(1);
     private static final Duration VERDICT_TIMEOUT = Duration.ofSeconds(30);
 
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition changed = lock.newCondition();
     private final AtomicLong revision = new AtomicLong();
     private final MemoryKeyspace keyItems = new MemoryKeyspace("key", revision);
     private final MemoryKeyspace configItems = new MemoryKeyspace("path", revision);
@@ -42,48 +45,78 @@ public final class MemoryCluster {
         this.clock = clock;
     }
 
-    public synchronized void advance(Duration time) {
-        clockOffset = clockOffset.plus(time);
+    public void advance(Duration time) {
+        lock.lock();
+        try {
+            clockOffset = clockOffset.plus(time);
+        } finally {
+            lock.unlock();
+        }
     }
 
-    public synchronized void declarePlugInKinds(List<String> kinds) {
-        registry.declarePlugInKinds(kinds);
+    public void declarePlugInKinds(List<String> kinds) {
+        lock.lock();
+        try {
+            registry.declarePlugInKinds(kinds);
+        } finally {
+            lock.unlock();
+        }
     }
 
-    public synchronized void expireLeases() {
-        leases.expireAll();
-        notifyAll();
+    public void expireLeases() {
+        lock.lock();
+        try {
+            leases.expireAll();
+            changed.signalAll();
+        } finally {
+            lock.unlock();
+        }
     }
 
-    public synchronized void setAvailable(boolean available) {
-        isAvailable = available;
-        notifyAll();
+    public void setAvailable(boolean available) {
+        lock.lock();
+        try {
+            isAvailable = available;
+            changed.signalAll();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Waits until the bindings of an application have tried the newest values, and returns their reasons for rejecting them. */
-    public synchronized List<String> awaitRejections(String application) throws InterruptedException {
-        if (!await(() -> applications.haveAllReported(application), VERDICT_TIMEOUT)) {
-            throw new IllegalStateException("a binding of " + application + " has not taken the values after "
-                    + VERDICT_TIMEOUT.toSeconds() + " s");
+    public List<String> awaitRejections(String application) throws InterruptedException {
+        lock.lock();
+        try {
+            if (!await(() -> applications.haveAllReported(application), VERDICT_TIMEOUT)) {
+                throw new IllegalStateException("a binding of " + application + " has not taken the values after "
+                        + VERDICT_TIMEOUT.toSeconds() + " s");
+            }
+            return applications.rejections(application);
+        } finally {
+            lock.unlock();
         }
-        return applications.rejections(application);
     }
 
-    synchronized MemoryResponse serve(MemoryRequest request) throws InterruptedException {
+    MemoryResponse serve(MemoryRequest request) throws InterruptedException {
+        lock.lock();
         try {
-            if (!isAvailable) {
-                throw new MemoryRefusal(503, "no-quorum");
+            try {
+                if (!isAvailable) {
+                    throw new MemoryRefusal(503, "no-quorum");
+                }
+                leases.expireOverdue();
+                return serveOnce(request)
+                        .with(
+                                "Date",
+                                DateTimeFormatter.RFC_1123_DATE_TIME.format(
+                                        clock.instant().plus(clockOffset).atZone(ZoneOffset.UTC)));
+            } catch (MemoryRefusal refusal) {
+                return refusal.response;
+            } finally {
+                changed.signalAll();
             }
-            leases.expireOverdue();
-            return serveOnce(request)
-                    .with(
-                            "Date",
-                            DateTimeFormatter.RFC_1123_DATE_TIME.format(
-                                    clock.instant().plus(clockOffset).atZone(ZoneOffset.UTC)));
-        } catch (MemoryRefusal refusal) {
-            return refusal.response;
         } finally {
-            notifyAll();
+            lock.unlock();
         }
     }
 
@@ -125,16 +158,21 @@ public final class MemoryCluster {
     }
 
     /** Returns false after the timeout. */
-    synchronized boolean await(BooleanSupplier condition, Duration timeout) throws InterruptedException {
-        long began = System.nanoTime();
-        boolean holds = condition.getAsBoolean();
-        for (long left = timeout.toNanos();
-                !holds && left > 0;
-                left = timeout.toNanos() - (System.nanoTime() - began)) {
-            TimeUnit.NANOSECONDS.timedWait(this, left);
-            holds = condition.getAsBoolean();
+    boolean await(BooleanSupplier condition, Duration timeout) throws InterruptedException {
+        lock.lock();
+        try {
+            long began = System.nanoTime();
+            boolean holds = condition.getAsBoolean();
+            for (long left = timeout.toNanos();
+                    !holds && left > 0;
+                    left = timeout.toNanos() - (System.nanoTime() - began)) {
+                changed.awaitNanos(left);
+                holds = condition.getAsBoolean();
+            }
+            return holds;
+        } finally {
+            lock.unlock();
         }
-        return holds;
     }
 
     /** @param events returns the events since its previous call */

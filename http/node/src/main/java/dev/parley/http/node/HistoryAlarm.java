@@ -4,6 +4,7 @@ import dev.parley.coordination.event.Event;
 import dev.parley.coordination.event.EventLog;
 import dev.parley.http.api.cluster.HistoryConflict;
 import dev.parley.http.node.history.HistoryReport;
+import dev.parley.store.turns.Mutex;
 import dev.parley.store.view.ClusterEvents.Field;
 import java.util.List;
 import org.slf4j.Logger;
@@ -14,6 +15,7 @@ final class HistoryAlarm {
 
     private static final Logger LOG = LoggerFactory.getLogger(HistoryAlarm.class);
 
+    private final Mutex lock = new Mutex();
     private final EventLog events;
     private volatile List<HistoryConflict> conflicts = List.of();
 
@@ -25,22 +27,26 @@ final class HistoryAlarm {
         return conflicts;
     }
 
-    synchronized void update(HistoryReport own, List<HistoryReport> conflicting) {
-        List<String> known =
-                conflicts.stream().map(conflict -> conflict.remote().url()).toList();
-        conflicts = conflicting.stream()
-                .map(other ->
-                        new HistoryConflict(own.chain().commonRevision(other.chain()), sideOf(own), sideOf(other)))
-                .toList();
-        for (HistoryConflict conflict : conflicts) {
-            if (!known.contains(conflict.remote().url())) {
-                String what =
-                        conflict.local().node() + " and " + conflict.remote().node()
-                                + " hold different histories after revision " + conflict.commonRevision();
-                LOG.atError().addKeyValue("what", what).log("two nodes have conflicting histories; run parley doctor");
-                events.add(Event.INTEGRITY, "history_conflict", "", new Field("what", what));
+    void update(HistoryReport own, List<HistoryReport> conflicting) {
+        lock.run(() -> {
+            List<String> known =
+                    conflicts.stream().map(conflict -> conflict.remote().url()).toList();
+            conflicts = conflicting.stream()
+                    .map(other ->
+                            new HistoryConflict(own.chain().commonRevision(other.chain()), sideOf(own), sideOf(other)))
+                    .toList();
+            for (HistoryConflict conflict : conflicts) {
+                if (!known.contains(conflict.remote().url())) {
+                    String what = conflict.local().node() + " and "
+                            + conflict.remote().node() + " hold different histories after revision "
+                            + conflict.commonRevision();
+                    LOG.atError()
+                            .addKeyValue("what", what)
+                            .log("two nodes have conflicting histories; run parley doctor");
+                    events.add(Event.INTEGRITY, "history_conflict", "", new Field("what", what));
+                }
             }
-        }
+        });
     }
 
     private static HistoryConflict.Side sideOf(HistoryReport report) {

@@ -9,6 +9,8 @@ import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.DamagedTables;
 import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StateView;
+import dev.parley.store.turns.Mutex;
+import dev.parley.store.turns.Turns;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Members;
 import java.time.Duration;
@@ -32,6 +34,7 @@ final class MemberWatch implements ClusterKnowledge, AutoCloseable {
     /** A founder that is down must not block the start of the others. */
     static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(10);
 
+    private final Mutex lock = new Mutex();
     private final MemberFile file;
     private final Replica replica;
     private final Consumer<List<PeerAddress>> told;
@@ -63,10 +66,12 @@ final class MemberWatch implements ClusterKnowledge, AutoCloseable {
     }
 
     /** @param loops runs what goes on until {@link #close}, and again when it crashed */
-    synchronized void start(Executor loops) {
-        told.accept(known);
-        knowsMembers = !saved.isEmpty();
-        loops.execute(this::run);
+    void start(Executor loops) {
+        lock.run(() -> {
+            told.accept(known);
+            knowsMembers = !saved.isEmpty();
+            loops.execute(this::run);
+        });
     }
 
     @Override
@@ -88,7 +93,7 @@ final class MemberWatch implements ClusterKnowledge, AutoCloseable {
     /** The node's readiness and its first messages should not have to wait for the next round. */
     private void refreshEarly() {
         try {
-            refresh();
+            Turns.exempt(this::refresh);
         } catch (DamagedTables damage) {
             LOG.debug("the chat continues with the last known members while the tables are replaced", damage);
         }
@@ -101,20 +106,22 @@ final class MemberWatch implements ClusterKnowledge, AutoCloseable {
     }
 
     /** Returns the members, unless the list may be partial because the log is being replayed or the founders are still registering. */
-    private synchronized Optional<List<PeerAddress>> refresh() {
-        boolean isCurrent = replica.status().ready();
-        registered().filter(now -> !now.equals(known)).ifPresent(now -> {
-            known = now;
-            told.accept(now);
+    private Optional<List<PeerAddress>> refresh() {
+        return lock.get(() -> {
+            boolean isCurrent = replica.status().ready();
+            registered().filter(now -> !now.equals(known)).ifPresent(now -> {
+                known = now;
+                told.accept(now);
+            });
+            if (isCurrent && !knowsMembers) {
+                long now = nanos.getAsLong();
+                readySinceNanos = OptionalLong.of(readySinceNanos.orElse(now));
+                knowsMembers =
+                        hasEveryPeer.test(known.stream().map(PeerAddress::node).collect(Collectors.toSet()))
+                                || now - readySinceNanos.getAsLong() >= REGISTRATION_TIMEOUT.toNanos();
+            }
+            return knowsMembers ? Optional.of(known) : Optional.empty();
         });
-        if (isCurrent && !knowsMembers) {
-            long now = nanos.getAsLong();
-            readySinceNanos = OptionalLong.of(readySinceNanos.orElse(now));
-            knowsMembers =
-                    hasEveryPeer.test(known.stream().map(PeerAddress::node).collect(Collectors.toSet()))
-                            || now - readySinceNanos.getAsLong() >= REGISTRATION_TIMEOUT.toNanos();
-        }
-        return knowsMembers ? Optional.of(known) : Optional.empty();
     }
 
     private void save(List<PeerAddress> now) {

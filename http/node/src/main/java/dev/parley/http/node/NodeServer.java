@@ -14,12 +14,14 @@ import dev.parley.http.node.ensemble.OwnServer;
 import dev.parley.http.node.ensemble.StoredVoters;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.store.replica.FaultHandler;
+import dev.parley.store.turns.Mutex;
 import java.util.List;
 import java.util.Optional;
 
 /** The {@link OwnServer} of a node, whether the node started with it or gets it later. Thread-safe. */
 final class NodeServer implements OwnServer, AutoCloseable {
 
+    private final Mutex lock = new Mutex();
     private final NodeSetup setup;
     private final FaultHandler faults;
     private volatile Optional<Running> running = Optional.empty();
@@ -32,14 +34,16 @@ final class NodeServer implements OwnServer, AutoCloseable {
     }
 
     /** Starts the server that the node's configuration or its stored ensemble describes. */
-    synchronized Ensemble.Embedded open(ZooKeeperSettings.Embedded settings, boolean firstFormation) {
-        EmbeddedZooKeeper server = serve(setup.cluster(), firstFormation, guard().membershipStore(settings));
-        var ensemble = new Ensemble.Embedded(server);
-        running = Optional.of(new Running(
-                ensemble,
-                describe(setup.cluster()),
-                settings.others().stream().map(ZooKeeperPeer::server).toList()));
-        return ensemble;
+    Ensemble.Embedded open(ZooKeeperSettings.Embedded settings, boolean firstFormation) {
+        return lock.get(() -> {
+            EmbeddedZooKeeper server = serve(setup.cluster(), firstFormation, guard().membershipStore(settings));
+            var ensemble = new Ensemble.Embedded(server);
+            running = Optional.of(new Running(
+                    ensemble,
+                    describe(setup.cluster()),
+                    settings.others().stream().map(ZooKeeperPeer::server).toList()));
+            return ensemble;
+        });
     }
 
     /** Applies to the servers that start later. */
@@ -62,26 +66,28 @@ final class NodeServer implements OwnServer, AutoCloseable {
     }
 
     @Override
-    public synchronized void start(int serverId, Membership voters) {
-        ZooKeeperSettings.Embedded settings = EnsembleGuard.settingsOfJoined(setup.config(), serverId, voters);
-        ZooKeeperPeer self = settings.self();
-        LocalAddress.problem(self.host()).ifPresent(problem -> {
-            throw new StartFailure(problem + "; the ZooKeeper server listens on the host in http.advertise-url");
+    public void start(int serverId, Membership voters) {
+        lock.run(() -> {
+            ZooKeeperSettings.Embedded settings = EnsembleGuard.settingsOfJoined(setup.config(), serverId, voters);
+            ZooKeeperPeer self = settings.self();
+            LocalAddress.problem(self.host()).ifPresent(problem -> {
+                throw new StartFailure(problem + "; the ZooKeeper server listens on the host in http.advertise-url");
+            });
+            ClusterAccess access = setup.cluster().with(settings);
+            EmbeddedZooKeeper.setAsideData(setup.directory().zookeeper());
+            StoredVoters store = guard().unsavedMembershipStore(serverId, voters);
+            EmbeddedZooKeeper server = serve(access, false, store);
+            // The client checks the host in the server's certificate, because it was set up for the servers of other nodes.
+            var ensemble = new Ensemble.Embedded(server, self.host() + ":" + self.clientPort());
+            try {
+                // Only a server that did start is started again with the node.
+                store.flush();
+            } catch (RuntimeException failure) {
+                server.close();
+                throw failure;
+            }
+            running = Optional.of(new Running(ensemble, describe(access), List.of()));
         });
-        ClusterAccess access = setup.cluster().with(settings);
-        EmbeddedZooKeeper.setAsideData(setup.directory().zookeeper());
-        StoredVoters store = guard().unsavedMembershipStore(serverId, voters);
-        EmbeddedZooKeeper server = serve(access, false, store);
-        // The client checks the host in the server's certificate, because it was set up for the servers of other nodes.
-        var ensemble = new Ensemble.Embedded(server, self.host() + ":" + self.clientPort());
-        try {
-            // Only a server that did start is started again with the node.
-            store.flush();
-        } catch (RuntimeException failure) {
-            server.close();
-            throw failure;
-        }
-        running = Optional.of(new Running(ensemble, describe(access), List.of()));
     }
 
     @Override
@@ -115,8 +121,10 @@ final class NodeServer implements OwnServer, AutoCloseable {
     }
 
     @Override
-    public synchronized void close() {
-        closed = true;
-        running.ifPresent(own -> own.ensemble().server().close());
+    public void close() {
+        lock.run(() -> {
+            closed = true;
+            running.ifPresent(own -> own.ensemble().server().close());
+        });
     }
 }

@@ -8,6 +8,7 @@ import dev.parley.store.merkle.Hash;
 import dev.parley.store.merkle.Hasher;
 import dev.parley.store.storage.DurableDirectories;
 import dev.parley.store.storage.PrivateFiles;
+import dev.parley.store.turns.Mutex;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -44,6 +45,7 @@ final class AuditFiles implements AutoCloseable {
     private static final String CURRENT = "audit.log";
     private static final Pattern FULL = Pattern.compile("audit-\\d{6}\\.log");
 
+    private final Mutex lock = new Mutex();
     private final Path directory;
     private final DiskCalls calls;
     private final String node;
@@ -51,7 +53,7 @@ final class AuditFiles implements AutoCloseable {
     private final Supplier<String> ids;
     private final LongSupplier epochMillis;
     private final Hasher hasher = new Hasher();
-    private @Nullable Open current; // like the hasher guarded by this
+    private @Nullable Open current; // like the hasher guarded by lock
 
     /** The file that grows. */
     private static final class Open {
@@ -135,8 +137,8 @@ final class AuditFiles implements AutoCloseable {
     }
 
     /** Goes on where the file ends, or begins one. */
-    synchronized void open() throws IOException {
-        opened();
+    void open() throws IOException {
+        lock.run(this::opened);
     }
 
     private Open opened() throws IOException {
@@ -189,9 +191,11 @@ final class AuditFiles implements AutoCloseable {
     }
 
     /** Appends a line for each entry. @throws IOException when that was not possible; then none of them is there */
-    synchronized void append(List<AuditEntry> entries) throws IOException {
-        Open open = opened();
-        write(open.bytes < Math.max(bytesMax, open.nextRenameAtBytes) ? open : next(open), entries);
+    void append(List<AuditEntry> entries) throws IOException {
+        lock.run(() -> {
+            Open open = opened();
+            write(open.bytes < Math.max(bytesMax, open.nextRenameAtBytes) ? open : next(open), entries);
+        });
     }
 
     private void write(Open open, List<AuditEntry> entries) throws IOException {
@@ -283,24 +287,26 @@ final class AuditFiles implements AutoCloseable {
      *
      * @return at least one byte, or empty if the log has nothing before the cursor
      */
-    synchronized Optional<Block> readBefore(AuditPage.Cursor cursor, int lengthMax) throws IOException {
-        if (Files.notExists(directory)) {
-            return Optional.empty();
-        }
-        for (Path file : in(directory).reversed()) {
-            int number = numberOf(file);
-            long end = number == cursor.file() ? Math.min(cursor.offset(), Files.size(file)) : Files.size(file);
-            if (number <= cursor.file() && end > 0) {
-                byte[] bytes = new byte[(int) Math.min(end, lengthMax)];
-                long start = end - bytes.length;
-                try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
-                    in.seek(start);
-                    in.readFully(bytes);
-                }
-                return Optional.of(new Block(new AuditPage.Cursor(number, start), bytes));
+    Optional<Block> readBefore(AuditPage.Cursor cursor, int lengthMax) throws IOException {
+        return lock.get(() -> {
+            if (Files.notExists(directory)) {
+                return Optional.empty();
             }
-        }
-        return Optional.empty();
+            for (Path file : in(directory).reversed()) {
+                int number = numberOf(file);
+                long end = number == cursor.file() ? Math.min(cursor.offset(), Files.size(file)) : Files.size(file);
+                if (number <= cursor.file() && end > 0) {
+                    byte[] bytes = new byte[(int) Math.min(end, lengthMax)];
+                    long start = end - bytes.length;
+                    try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
+                        in.seek(start);
+                        in.readFully(bytes);
+                    }
+                    return Optional.of(new Block(new AuditPage.Cursor(number, start), bytes));
+                }
+            }
+            return Optional.empty();
+        });
     }
 
     private AuditRoot rootOf(Open open) {
@@ -309,27 +315,25 @@ final class AuditFiles implements AutoCloseable {
 
     /** What the newest file holds, once that would survive a loss of power; empty while none is open. */
     Optional<AuditRoot> sync() throws IOException {
-        FileChannel channel;
-        AuditRoot root;
-        synchronized (this) {
-            Open open = current;
-            if (open == null) {
-                return Optional.empty();
-            }
-            channel = open.channel;
-            root = rootOf(open);
+        record Written(FileChannel channel, AuditRoot root) {}
+        Optional<Written> written =
+                lock.get(() -> Optional.ofNullable(current).map(open -> new Written(open.channel, rootOf(open))));
+        if (written.isPresent()) {
+            // Without the lock, because lines can be written meanwhile.
+            calls.sync(() -> written.get().channel().force(false));
         }
-        calls.sync(() -> channel.force(false)); // without the lock, because lines can be written meanwhile
-        return Optional.of(root);
+        return written.map(Written::root);
     }
 
     @Override
-    public synchronized void close() throws IOException {
-        Open open = current;
-        current = null;
-        if (open != null) {
-            open.channel.force(false);
-            open.channel.close();
-        }
+    public void close() throws IOException {
+        lock.run(() -> {
+            Open open = current;
+            current = null;
+            if (open != null) {
+                open.channel.force(false);
+                open.channel.close();
+            }
+        });
     }
 }

@@ -6,6 +6,7 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Result;
+import dev.parley.store.turns.Mutex;
 import dev.parley.store.view.Ledgers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,6 +28,7 @@ public final class AuditRoots {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
+    private final Mutex lock = new Mutex();
     private final AuditWriter log;
     private final Replica replica;
     private final String node;
@@ -52,19 +54,25 @@ public final class AuditRoots {
     }
 
     /** Tells what is new since the last time. What the cluster does not take now is part of the next root. */
-    synchronized void tell() {
-        try {
-            Optional<AuditRoot> root = log.sync();
-            if (root.isPresent() && !root.equals(told)) {
-                var entry = new LedgerCommand.AppendEntry(
-                        Ledgers.AUDIT_ROOTS, Key.of(node), Bytes.wrap(root.get().toBytes()), "", Optional.empty());
-                Submission submission = Submission.of(entry).by(Submission.OPERATOR);
-                if (replica.submit(submission, TIMEOUT) instanceof Result.Decided) {
-                    told = root;
+    void tell() {
+        lock.run(() -> {
+            try {
+                Optional<AuditRoot> root = log.sync();
+                if (root.isPresent() && !root.equals(told)) {
+                    var entry = new LedgerCommand.AppendEntry(
+                            Ledgers.AUDIT_ROOTS,
+                            Key.of(node),
+                            Bytes.wrap(root.get().toBytes()),
+                            "",
+                            Optional.empty());
+                    Submission submission = Submission.of(entry).by(Submission.OPERATOR);
+                    if (replica.submit(submission, TIMEOUT) instanceof Result.Decided) {
+                        told = root;
+                    }
                 }
+            } catch (IOException | UncheckedIOException failure) {
+                LOG.atWarn().setCause(failure).log("Could not flush the audit log to disk.");
             }
-        } catch (IOException | UncheckedIOException failure) {
-            LOG.atWarn().setCause(failure).log("Could not flush the audit log to disk.");
-        }
+        });
     }
 }

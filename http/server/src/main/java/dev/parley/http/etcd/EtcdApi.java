@@ -1,5 +1,6 @@
 package dev.parley.http.etcd;
 
+import dev.parley.store.turns.Mutex;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.Optional;
  * before the first call.
  */
 public final class EtcdApi {
+    private final Mutex lock = new Mutex();
     private final EtcdNode node;
     private volatile Optional<Calls> calls = Optional.empty();
 
@@ -42,20 +44,22 @@ public final class EtcdApi {
         return calls.orElseGet(this::load);
     }
 
-    private synchronized Calls load() {
-        if (calls.isEmpty()) {
-            Map<String, EtcdCall> byPath = new HashMap<>();
-            Map<String, EtcdCall> byRpc = new HashMap<>();
-            for (EtcdCall call : EtcdCalls.of(node)) {
-                byPath.put(call.path(), call);
-                byRpc.put(call.rpc(), call);
+    private Calls load() {
+        return lock.get(() -> {
+            if (calls.isEmpty()) {
+                Map<String, EtcdCall> byPath = new HashMap<>();
+                Map<String, EtcdCall> byRpc = new HashMap<>();
+                for (EtcdCall call : EtcdCalls.of(node)) {
+                    byPath.put(call.path(), call);
+                    byRpc.put(call.rpc(), call);
+                }
+                new HealthCalls(node).all().forEach(call -> byRpc.put(call.rpc(), call));
+                for (String former : List.of("revoke", "timetolive", "leases")) {
+                    byPath.put("kv/lease/" + former, byPath.get("lease/" + former));
+                }
+                calls = Optional.of(new Calls(Map.copyOf(byPath), Map.copyOf(byRpc)));
             }
-            new HealthCalls(node).all().forEach(call -> byRpc.put(call.rpc(), call));
-            for (String former : List.of("revoke", "timetolive", "leases")) {
-                byPath.put("kv/lease/" + former, byPath.get("lease/" + former));
-            }
-            calls = Optional.of(new Calls(Map.copyOf(byPath), Map.copyOf(byRpc)));
-        }
-        return calls.get();
+            return calls.get();
+        });
     }
 }

@@ -21,7 +21,7 @@ public final class KeyFetches {
      */
     public record Fetch(Optional<String> keyId, long startNanos, CompletableFuture<Optional<String>> failure) {
         private boolean hasSucceeded() {
-            return failure.isDone() && failure.join().isEmpty();
+            return failure.isDone() && failure.getNow(Optional.empty()).isEmpty();
         }
 
         /** Only a fetch that began after a key was first seen can show that the issuer does not have that key. */

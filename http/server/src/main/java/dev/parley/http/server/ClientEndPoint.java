@@ -1,6 +1,7 @@
 package dev.parley.http.server;
 
 import dev.parley.http.message.ClientProgress;
+import dev.parley.store.turns.Mutex;
 import dev.parley.store.turns.Party;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -34,6 +35,7 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
     /** Shorter gaps lie within one request, or within a burst of requests. */
     private static final long PAUSE_MILLIS_MIN = 500;
 
+    private final Mutex lock = new Mutex();
     private final AuthorityMask authority = new AuthorityMask();
     private final TransferClock clock = new TransferClock();
     private final Strangers strangers;
@@ -111,13 +113,12 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
         if (belongs) {
             return;
         }
-        synchronized (this) {
-            if (belongs || ended) {
-                return;
+        lock.run(() -> {
+            if (!belongs && !ended) {
+                atEnd.add(take.get());
+                belongs = true;
             }
-            atEnd.add(take.get());
-            belongs = true;
-        }
+        });
         strangers.remove(this);
     }
 
@@ -127,13 +128,15 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
     }
 
     /** @param release runs when the connection closes, or at once if it is already closed */
-    synchronized void admit(Runnable release) {
-        isAdmitted = true;
-        if (ended) {
-            release.run();
-        } else {
-            atEnd.add(release);
-        }
+    void admit(Runnable release) {
+        lock.run(() -> {
+            isAdmitted = true;
+            if (ended) {
+                release.run();
+            } else {
+                atEnd.add(release);
+            }
+        });
     }
 
     @Override
@@ -331,12 +334,12 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
     public void onClose(@Nullable Throwable failure) {
         super.onClose(failure);
         strangers.remove(this);
-        List<Runnable> releases;
-        synchronized (this) {
+        List<Runnable> releases = lock.get(() -> {
             ended = true;
-            releases = List.copyOf(atEnd);
+            List<Runnable> due = List.copyOf(atEnd);
             atEnd.clear();
-        }
+            return due;
+        });
         releases.forEach(Runnable::run);
         notifyInputListener();
     }

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -34,7 +36,7 @@ final class Strangers {
     private final BooleanSupplier enforced;
 
     /** When each came, oldest first. Guarded by itself. */
-    private final Map<Stranger, Long> all = new LinkedHashMap<>();
+    private final SequencedMap<Stranger, Long> all = new LinkedHashMap<>();
 
     /** When it was last seen that nobody has to show anything. */
     private volatile long freeNanos;
@@ -47,15 +49,19 @@ final class Strangers {
     }
 
     void add(Stranger stranger) {
-        List<Stranger> tooMany = new ArrayList<>(1);
         synchronized (all) {
             all.put(stranger, nanos.getAsLong());
-            if (all.size() > COUNT_MAX && enforced.getAsBoolean()) {
-                tooMany.add(all.keySet().iterator().next());
-            }
-            tooMany.forEach(all::remove);
         }
-        tooMany.forEach(Stranger::close);
+        // The mode is looked up outside the monitor, because the first lookup reads the tables.
+        if (count() > COUNT_MAX && enforced.getAsBoolean()) {
+            removeOldestIfTooMany().ifPresent(Stranger::close);
+        }
+    }
+
+    private Optional<Stranger> removeOldestIfTooMany() {
+        synchronized (all) {
+            return all.size() > COUNT_MAX ? Optional.of(all.pollFirstEntry().getKey()) : Optional.empty();
+        }
     }
 
     /** It has ended, or belongs to somebody. */

@@ -10,6 +10,7 @@ import dev.parley.store.backup.continuous.BackupCatalog.SegmentPiece;
 import dev.parley.store.log.LogPage;
 import dev.parley.store.storage.DurableDirectories;
 import dev.parley.store.storage.PrivateFiles;
+import dev.parley.store.turns.Mutex;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -36,6 +37,7 @@ public final class BackupWriter implements AutoCloseable {
     /** What a directory may hold before it has a catalog. */
     private static final Set<String> IGNORED = Set.of(LOCK, CatalogFile.PARTIAL, "lost+found");
 
+    private final Mutex writing = new Mutex();
     private final Path path;
     private final Optional<ArchiveKey> key;
     private final RandomGenerator salts;
@@ -103,18 +105,20 @@ public final class BackupWriter implements AutoCloseable {
     }
 
     /** A sentence for each missing or truncated piece that a restore of the latest state would need. */
-    public synchronized List<String> lostPieces() throws IOException {
-        List<Piece> needed = new ArrayList<>();
-        catalog.newestChain().ifPresent(chain -> {
-            needed.add(chain.full());
-            needed.addAll(chain.segmentsToReplay());
+    public List<String> lostPieces() throws IOException {
+        return writing.get(() -> {
+            List<Piece> needed = new ArrayList<>();
+            catalog.newestChain().ifPresent(chain -> {
+                needed.add(chain.full());
+                needed.addAll(chain.segmentsToReplay());
+            });
+            var directory = new BackupDirectory(path, key, catalog);
+            List<String> findings = new ArrayList<>();
+            for (Piece piece : needed) {
+                directory.absence(piece).ifPresent(findings::add);
+            }
+            return findings;
         });
-        var directory = new BackupDirectory(path, key, catalog);
-        List<String> findings = new ArrayList<>();
-        for (Piece piece : needed) {
-            directory.absence(piece).ifPresent(findings::add);
-        }
-        return findings;
     }
 
     /**
@@ -122,33 +126,35 @@ public final class BackupWriter implements AutoCloseable {
      *
      * @throws BackupRefusal if the page is of another log
      */
-    public synchronized void append(FetchedPage fetched) throws IOException {
-        LogPage page = fetched.toStore();
-        page = page.completeUntil(Math.max(page.completeUntilMillis(), completeSoFar(fetched.receivedMillis())));
-        requireSameLog(page.log());
-        if (page.after() < catalog.lastIndex()) {
-            throw new BackupRefusal("the backup has log entries up to " + catalog.lastIndex()
-                    + ", but the cluster's log ends at " + page.after() + "; use a new directory");
-        }
-        boolean continues = !catalog.segments().isEmpty() && page.after() == catalog.lastIndex();
-        if (page.entries().isEmpty()) {
-            if (continues) {
-                SegmentPiece last = catalog.segments().getLast();
-                commit(page, last.after(), last.revision(), last.bytes());
+    public void append(FetchedPage fetched) throws IOException {
+        writing.run(() -> {
+            LogPage page = fetched.toStore();
+            page = page.completeUntil(Math.max(page.completeUntilMillis(), completeSoFar(fetched.receivedMillis())));
+            requireSameLog(page.log());
+            if (page.after() < catalog.lastIndex()) {
+                throw new BackupRefusal("the backup has log entries up to " + catalog.lastIndex()
+                        + ", but the cluster's log ends at " + page.after() + "; use a new directory");
             }
-            return;
-        }
-        SegmentPiece segment;
-        if (continues && segmentBegun && catalog.lastSegmentHasRoom()) {
-            segment = catalog.segments().getLast();
-        } else {
-            segment = new SegmentPiece(page.after(), page.after(), 0, 0, 0);
-            PrivateFiles.create(path.resolve(segment.name()));
-            DurableDirectories.force(path);
-        }
-        long bytes = SegmentFile.append(path.resolve(segment.name()), segment.bytes(), frame(page));
-        commit(page, segment.after(), page.entries().getLast().revision(), bytes);
-        segmentBegun = true;
+            boolean continues = !catalog.segments().isEmpty() && page.after() == catalog.lastIndex();
+            if (page.entries().isEmpty()) {
+                if (continues) {
+                    SegmentPiece last = catalog.segments().getLast();
+                    commit(page, last.after(), last.revision(), last.bytes());
+                }
+                return;
+            }
+            SegmentPiece segment;
+            if (continues && segmentBegun && catalog.lastSegmentHasRoom()) {
+                segment = catalog.segments().getLast();
+            } else {
+                segment = new SegmentPiece(page.after(), page.after(), 0, 0, 0);
+                PrivateFiles.create(path.resolve(segment.name()));
+                DurableDirectories.force(path);
+            }
+            long bytes = SegmentFile.append(path.resolve(segment.name()), segment.bytes(), frame(page));
+            commit(page, segment.after(), page.entries().getLast().revision(), bytes);
+            segmentBegun = true;
+        });
     }
 
     /** What was complete stays complete, although the nodes' clocks differ. A time in the future, however, came from a wrong clock. */
@@ -183,28 +189,33 @@ public final class BackupWriter implements AutoCloseable {
      *
      * @throws BackupRefusal if the archive is of another log
      */
-    public synchronized FullPiece addFull(Archive.Contents contents) throws IOException {
-        UUID log =
-                contents.tables().log().orElseThrow(() -> new BackupRefusal("the node has not joined a cluster yet"));
-        requireSameLog(log);
-        var position = contents.tables().position();
-        var full = new FullPiece(
-                position.applied().value(),
-                position.revision(),
-                contents.takenAtMillis(),
-                Files.size(download().path()));
-        DurableDirectories.rename(download().path(), path.resolve(full.name()));
-        commit(catalog.with(log, full));
-        return full;
+    public FullPiece addFull(Archive.Contents contents) throws IOException {
+        return writing.get(() -> {
+            UUID log = contents.tables()
+                    .log()
+                    .orElseThrow(() -> new BackupRefusal("the node has not joined a cluster yet"));
+            requireSameLog(log);
+            var position = contents.tables().position();
+            var full = new FullPiece(
+                    position.applied().value(),
+                    position.revision(),
+                    contents.takenAtMillis(),
+                    Files.size(download().path()));
+            DurableDirectories.rename(download().path(), path.resolve(full.name()));
+            commit(catalog.with(log, full));
+            return full;
+        });
     }
 
     /** Deletes the pieces that are needed only for moments before the given Unix time. */
-    public synchronized void retainSince(long millis) throws IOException {
-        BackupCatalog retained = catalog.retainSince(millis);
-        if (!retained.equals(catalog)) {
-            commit(retained);
-            deleteUnlisted();
-        }
+    public void retainSince(long millis) throws IOException {
+        writing.run(() -> {
+            BackupCatalog retained = catalog.retainSince(millis);
+            if (!retained.equals(catalog)) {
+                commit(retained);
+                deleteUnlisted();
+            }
+        });
     }
 
     private void requireSameLog(UUID log) {

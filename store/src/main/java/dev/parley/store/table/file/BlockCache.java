@@ -52,7 +52,7 @@ public final class BlockCache {
         /** A new frame is claimed by its creator. */
         Frame(ByteBuffer bytes) {
             this.bytes = bytes;
-            lock.asWriteLock().lock();
+            lock.tryWriteLock(); // always succeeds, because nobody else knows the frame yet
         }
 
         boolean tryClaim() {

@@ -5,6 +5,7 @@ import dev.parley.store.disk.DiskMonitor;
 import dev.parley.store.storage.DurableDirectories;
 import dev.parley.store.storage.FullDiskWait;
 import dev.parley.store.storage.StoreFailure;
+import dev.parley.store.turns.Mutex;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -33,6 +34,7 @@ public final class FileDisk implements Disk {
 
     static final Duration SLOW_SYNC = Duration.ofMillis(150);
 
+    private final Mutex lock = new Mutex();
     private final Path directory;
     private final DiskCalls calls;
     private final FileChannel lockFile;
@@ -118,15 +120,17 @@ public final class FileDisk implements Disk {
     }
 
     @Override
-    public synchronized void delete(String file) {
-        if (closed) {
-            throw closedFailure("delete", file);
-        }
-        try {
-            Files.deleteIfExists(directory.resolve(file));
-        } catch (IOException e) {
-            throw failure("delete", file, e);
-        }
+    public void delete(String file) {
+        lock.run(() -> {
+            if (closed) {
+                throw closedFailure("delete", file);
+            }
+            try {
+                Files.deleteIfExists(directory.resolve(file));
+            } catch (IOException e) {
+                throw failure("delete", file, e);
+            }
+        });
     }
 
     @Override
@@ -176,9 +180,11 @@ public final class FileDisk implements Disk {
     }
 
     @Override
-    public synchronized void close() {
-        closed = true;
-        closeQuietly(lockFile);
+    public void close() {
+        lock.run(() -> {
+            closed = true;
+            closeQuietly(lockFile);
+        });
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.parley.http.node.directory;
 
 import dev.parley.http.api.access.EnforcementMark;
 import dev.parley.store.disk.DiskMonitor;
+import dev.parley.store.turns.Mutex;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import org.slf4j.LoggerFactory;
 final class EnforcementFile implements EnforcementMark {
     private static final Logger LOG = LoggerFactory.getLogger(EnforcementFile.class);
 
+    private final Mutex lock = new Mutex();
     private final Flag enforced;
     private final Flag inDoubt;
 
@@ -27,8 +29,8 @@ final class EnforcementFile implements EnforcementMark {
     }
 
     @Override
-    public synchronized void set(boolean value) {
-        enforced.set(value);
+    public void set(boolean value) {
+        lock.run(() -> enforced.set(value));
     }
 
     @Override
@@ -37,8 +39,8 @@ final class EnforcementFile implements EnforcementMark {
     }
 
     @Override
-    public synchronized void setInDoubt(boolean value) {
-        inDoubt.set(value || enforced.value != enforced.isOnDisk);
+    public void setInDoubt(boolean value) {
+        lock.run(() -> inDoubt.set(value || enforced.value != enforced.isOnDisk));
     }
 
     private static final class Flag {

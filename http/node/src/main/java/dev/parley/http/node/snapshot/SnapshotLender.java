@@ -9,6 +9,7 @@ import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.table.Checkpoint;
+import dev.parley.store.turns.Mutex;
 import dev.parley.store.view.ClusterState;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -41,6 +42,7 @@ public final class SnapshotLender implements SnapshotOffers, AutoCloseable {
     private static final Duration FLUSHED_WITHIN = Duration.ofSeconds(5);
     private static final Duration SWEEP_EVERY = Duration.ofSeconds(1);
 
+    private final Mutex lock = new Mutex();
     private final Checkpoints files;
     private final Replica replica;
     private final AtomicReference<Consumer<OptionalLong>> hold = new AtomicReference<>(index -> {});
@@ -105,40 +107,38 @@ public final class SnapshotLender implements SnapshotOffers, AutoCloseable {
         }
     }
 
-    private synchronized Offered lend(Checkpoint checkpoint, UUID log, long above) {
-        var lent = new Lent(checkpoint, ambient.nanos().getAsLong());
-        boolean helps = checkpoint.log().equals(Optional.of(log)) && lent.applied() > above;
-        if (!helps || offers.size() >= OFFERS_MAX) {
-            checkpoint.close();
-            return new Offered.Not(
-                    helps
-                            ? "This node is already sending snapshots to other nodes."
-                            : "This node's snapshot is too old or belongs to a different log: it is at entry "
-                                    + lent.applied() + " of log "
-                                    + checkpoint.log().map(UUID::toString).orElse("none") + ".");
-        }
-        String id = ids.get().toString();
-        offers.put(id, lent);
-        holdLog();
-        LOG.atInfo()
-                .addKeyValue("offer", id)
-                .addKeyValue("applied", lent.applied())
-                .addKeyValue("bytes", checkpoint.sizeBytes())
-                .log("offering a snapshot to another node");
-        return new Offered.Made(new Offer(id, lent.applied(), checkpoint.manifest()));
+    private Offered lend(Checkpoint checkpoint, UUID log, long above) {
+        return lock.get(() -> {
+            var lent = new Lent(checkpoint, ambient.nanos().getAsLong());
+            boolean helps = checkpoint.log().equals(Optional.of(log)) && lent.applied() > above;
+            if (!helps || offers.size() >= OFFERS_MAX) {
+                checkpoint.close();
+                return new Offered.Not(
+                        helps
+                                ? "This node is already sending snapshots to other nodes."
+                                : "This node's snapshot is too old or belongs to a different log: it is at entry "
+                                        + lent.applied() + " of log "
+                                        + checkpoint.log().map(UUID::toString).orElse("none") + ".");
+            }
+            String id = ids.get().toString();
+            offers.put(id, lent);
+            holdLog();
+            LOG.atInfo()
+                    .addKeyValue("offer", id)
+                    .addKeyValue("applied", lent.applied())
+                    .addKeyValue("bytes", checkpoint.sizeBytes())
+                    .log("offering a snapshot to another node");
+            return new Offered.Made(new Offer(id, lent.applied(), checkpoint.manifest()));
+        });
     }
 
     @Override
     public Optional<byte[]> read(String offer, String file, long from, int bytesMax) {
-        Checkpoint checkpoint;
-        synchronized (this) {
-            Lent lent = offers.get(offer);
-            if (lent == null) {
-                return Optional.empty();
-            }
-            lent.usedNanos = ambient.nanos().getAsLong();
-            checkpoint = lent.checkpoint;
+        Optional<Checkpoint> used = use(offer);
+        if (used.isEmpty()) {
+            return Optional.empty();
         }
+        Checkpoint checkpoint = used.get();
         try {
             return checkpoint.files().stream()
                     .filter(candidate -> candidate.name().equals(file))
@@ -157,25 +157,40 @@ public final class SnapshotLender implements SnapshotOffers, AutoCloseable {
         return read == part.length ? part : Arrays.copyOf(part, read);
     }
 
-    @Override
-    public synchronized void release(String offer) {
-        Lent lent = offers.remove(offer);
-        if (lent != null) {
-            lent.checkpoint.close();
-            holdLog();
-        }
+    private Optional<Checkpoint> use(String offer) {
+        return lock.get(() -> {
+            Lent lent = offers.get(offer);
+            if (lent == null) {
+                return Optional.empty();
+            }
+            lent.usedNanos = ambient.nanos().getAsLong();
+            return Optional.of(lent.checkpoint);
+        });
     }
 
-    private synchronized void sweep() {
-        long now = ambient.nanos().getAsLong();
-        for (Iterator<Lent> each = offers.values().iterator(); each.hasNext(); ) {
-            Lent lent = each.next();
-            if (now - lent.usedNanos > UNUSED_AT_MOST.toNanos()) {
-                each.remove();
+    @Override
+    public void release(String offer) {
+        lock.run(() -> {
+            Lent lent = offers.remove(offer);
+            if (lent != null) {
                 lent.checkpoint.close();
+                holdLog();
             }
-        }
-        holdLog();
+        });
+    }
+
+    private void sweep() {
+        lock.run(() -> {
+            long now = ambient.nanos().getAsLong();
+            for (Iterator<Lent> each = offers.values().iterator(); each.hasNext(); ) {
+                Lent lent = each.next();
+                if (now - lent.usedNanos > UNUSED_AT_MOST.toNanos()) {
+                    each.remove();
+                    lent.checkpoint.close();
+                }
+            }
+            holdLog();
+        });
     }
 
     private void holdLog() {
@@ -190,9 +205,9 @@ public final class SnapshotLender implements SnapshotOffers, AutoCloseable {
     @Override
     public void close() {
         pause.end();
-        synchronized (this) {
+        lock.run(() -> {
             offers.values().forEach(lent -> lent.checkpoint.close());
             offers.clear();
-        }
+        });
     }
 }

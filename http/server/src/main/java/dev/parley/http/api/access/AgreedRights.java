@@ -9,6 +9,7 @@ import dev.parley.store.data.Keyspace;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.DamagedTables;
 import dev.parley.store.storage.StateView;
+import dev.parley.store.turns.Mutex;
 import dev.parley.store.turns.Turns;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Access.Mode;
@@ -62,6 +63,7 @@ final class AgreedRights implements AutoCloseable {
         }
     }
 
+    private final Mutex lock = new Mutex();
     private final Replica replica;
     private final LongSupplier nanos;
     private final EnforcementMark mark;
@@ -112,8 +114,8 @@ final class AgreedRights implements AutoCloseable {
      *
      * @return the revision of the rights that count now; empty while there is no state
      */
-    synchronized Optional<Long> refresh() {
-        return Turns.exempt(this::readNewest);
+    Optional<Long> refresh() {
+        return lock.get(() -> Turns.exempt(this::readNewest));
     }
 
     private Optional<Long> readNewest() {
@@ -168,11 +170,13 @@ final class AgreedRights implements AutoCloseable {
     }
 
     /** Another node says that rights are enforced. That counts until this one has followed the cluster, and knows it itself. */
-    synchronized void presumeEnforced() {
-        refresh();
-        if (!hasFollowed) {
-            mark.set(true);
-        }
+    void presumeEnforced() {
+        lock.run(() -> {
+            refresh();
+            if (!hasFollowed) {
+                mark.set(true);
+            }
+        });
     }
 
     private boolean arePresumedEnforced() {
@@ -334,10 +338,12 @@ final class AgreedRights implements AutoCloseable {
     }
 
     @Override
-    public synchronized void close() {
-        if (!closed && hasFollowed && refresh().isPresent()) {
-            mark.setInDoubt(false);
-        }
-        closed = true;
+    public void close() {
+        lock.run(() -> {
+            if (!closed && hasFollowed && refresh().isPresent()) {
+                mark.setInDoubt(false);
+            }
+            closed = true;
+        });
     }
 }

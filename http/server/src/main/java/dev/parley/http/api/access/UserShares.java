@@ -28,9 +28,10 @@ final class UserShares {
      */
     Runnable take(String user, UserLimit limit) {
         Share share = new Share(user, limit);
+        boolean isEnforced = enforced.getAsBoolean();
         taken.compute(share, (same, count) -> {
             int before = count == null ? 0 : count;
-            if (before >= limit.max() && enforced.getAsBoolean()) {
+            if (before >= limit.max() && isEnforced) {
                 throw Problem.of(
                                 ProblemType.TOO_MANY_OPEN,
                                 "The user " + user + " already has " + before + " open " + limit.text()

@@ -195,8 +195,12 @@ final class ChatSocket implements WebSocketHandler {
         }
     }
 
-    private synchronized Duration patience() {
-        return !notes.isEmpty() || !presenceChanges.isEmpty() ? Duration.ZERO : posting ? SHORT_SLICE : SLICE;
+    private Duration patience() {
+        return !notes.isEmpty() || hasPresenceChanges() ? Duration.ZERO : posting ? SHORT_SLICE : SLICE;
+    }
+
+    private synchronized boolean hasPresenceChanges() {
+        return !presenceChanges.isEmpty();
     }
 
     private static String messageFrame(Chat.Followed followed) {

@@ -56,11 +56,15 @@ final class FanOut {
      * The held polls share one timer. A waiter whose own timeout expired would search the latch's whole queue, so the timeouts of a fleet
      * would take quadratic time, just when the node is already late.
      */
-    private synchronized CountDownLatch currentHold() {
-        if (isLarge && hold.getCount() == 0) {
-            hold = new CountDownLatch(1);
-            holdTimer.execute(hold::countDown);
+    private CountDownLatch currentHold() {
+        CountDownLatch begun = new CountDownLatch(1);
+        synchronized (this) {
+            if (!isLarge || hold.getCount() > 0) {
+                return hold;
+            }
+            hold = begun;
         }
-        return hold;
+        holdTimer.execute(begun::countDown);
+        return begun;
     }
 }

@@ -88,16 +88,20 @@ final class SharedWaits {
             this.poll = poll;
         }
 
-        synchronized void checkDeadline() {
-            if (hasTimer || hasResumed) {
-                return;
-            }
-            long left = poll.nanosLeft();
-            if (left <= NEAR_DEADLINE.toNanos()) {
+        void checkDeadline() {
+            long left;
+            synchronized (this) {
+                if (hasTimer || hasResumed) {
+                    return;
+                }
+                left = poll.nanosLeft();
+                if (left > NEAR_DEADLINE.toNanos()) {
+                    return;
+                }
                 hasTimer = true;
-                CompletableFuture.delayedExecutor(left, TimeUnit.NANOSECONDS, Runnable::run)
-                        .execute(() -> leave(Reason.TIMED_OUT));
             }
+            CompletableFuture.delayedExecutor(left, TimeUnit.NANOSECONDS, Runnable::run)
+                    .execute(() -> leave(Reason.TIMED_OUT));
         }
 
         void checkConnection() {

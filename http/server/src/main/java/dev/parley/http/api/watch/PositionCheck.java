@@ -69,11 +69,14 @@ public final class PositionCheck {
         return UNCONFIRMED_MAX.minusNanos(Math.min(now - began, now - since.getAsLong()));
     }
 
-    private synchronized void start() {
-        if (!isRunning) {
+    private void start() {
+        synchronized (this) {
+            if (isRunning) {
+                return;
+            }
             isRunning = true;
-            timer.execute(this::confirm);
         }
+        timer.execute(this::confirm);
     }
 
     private synchronized boolean stopIfUnwatched() {

@@ -1,6 +1,7 @@
 package dev.parley.http.cli.shared.client;
 
 import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.store.turns.Mutex;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class TokenRenewal {
     private static final long RETRY_MILLIS = 5_000;
 
+    private final Mutex lock = new Mutex();
     private final Supplier<JobToken> issuer;
     private final LongSupplier epochMillis;
     private final Executor background;
@@ -29,26 +31,30 @@ final class TokenRenewal {
     }
 
     /** @param issuedMillis by this machine's clock, which may differ from the issuer's */
-    synchronized JobToken use(JobToken next, long issuedMillis) {
-        token = next;
-        renewAtMillis = issuedMillis + next.lifetimeMillis() / 2;
-        usableUntilMillis = issuedMillis + next.lifetimeMillis() / 5 * 4;
-        return next;
+    JobToken use(JobToken next, long issuedMillis) {
+        return lock.get(() -> {
+            token = next;
+            renewAtMillis = issuedMillis + next.lifetimeMillis() / 2;
+            usableUntilMillis = issuedMillis + next.lifetimeMillis() / 5 * 4;
+            return next;
+        });
     }
 
     /** @throws CommandFailure if there is no usable token and the issuer gives none */
-    synchronized JobToken current() {
-        long now = epochMillis.getAsLong();
-        JobToken usable = token;
-        if (usable == null || now >= usableUntilMillis) {
-            return use(issuer.get(), now);
-        }
-        if (now >= renewAtMillis && !isRenewing) {
-            isRenewing = true;
-            renewAtMillis = now + RETRY_MILLIS;
-            background.execute(() -> renew(now));
-        }
-        return usable;
+    JobToken current() {
+        return lock.get(() -> {
+            long now = epochMillis.getAsLong();
+            JobToken usable = token;
+            if (usable == null || now >= usableUntilMillis) {
+                return use(issuer.get(), now);
+            }
+            if (now >= renewAtMillis && !isRenewing) {
+                isRenewing = true;
+                renewAtMillis = now + RETRY_MILLIS;
+                background.execute(() -> renew(now));
+            }
+            return usable;
+        });
     }
 
     private void renew(long beganMillis) {
@@ -57,9 +63,7 @@ final class TokenRenewal {
         } catch (CommandFailure failure) {
             // The token still works. If the issuer keeps failing, the caller that has to wait for it reports why.
         } finally {
-            synchronized (this) {
-                isRenewing = false;
-            }
+            lock.run(() -> isRenewing = false);
         }
     }
 }
