@@ -19,7 +19,7 @@ NO_SKIPS = "2>&1 | awk '{ print; fflush() } /^Skipping / { skipped = 1 } END { e
 
 # The trial laptop includes ./mvnw verify on JDK 21, so it takes the place of the step tests.
 SHIFTS = {
-    1: ("laptop", "manual", "packages", "testcontainers"),
+    1: ("laptop", "manual", "packages", "testcontainers", "crowd"),
     2: ("tests", "browser", "chart"),
     3: ("tests", "clients", "company", "kubernetes"),
     4: ("tests", "apps", "libraries"),
@@ -107,6 +107,8 @@ def table(repetitions: bool) -> list[Step]:
 
         *suite_and_stalls,
 
+        # This trial limits the delay of probes and jobs. It needs the checkout's launcher, because the images' program has its own JDK.
+        Step("crowd", IN_SHIFTS, "alone", "a", 10, ".ci/trials/crowd/try", needs=("jars",)),
         # These twenty programs would starve the suite too.
         Step("apps", IN_SHIFTS, "alone", "a", 30, f"{SHORT_LIVED} {PROGRAM} .ci/trials/apps/try{' --all' if repetitions else ''}",
              needs=("program",)),
