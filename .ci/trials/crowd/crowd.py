@@ -10,7 +10,6 @@ import sys
 import tempfile
 import time
 from collections.abc import Callable
-from itertools import pairwise
 from pathlib import Path
 
 CHAT_CLIENTS, OTHERS = 5_000, 1_000
@@ -18,7 +17,7 @@ CHAT_CLIENTS, OTHERS = 5_000, 1_000
 ROOMS = 100
 IDLE_SECONDS = 15
 # A frozen node exceeds any limit, so these limits leave room for a busy machine.
-PROBE_SECONDS_MAX, JOB_GAP_SECONDS_MAX, PHASE_SECONDS_MAX = 3, 4, 60
+PROBE_SECONDS_MAX, JOB_DELAY_SECONDS_MAX, PHASE_SECONDS_MAX = 3, 4, 60
 
 NEWS = "the-awaited-news"
 STREAM = "Accept: text/event-stream"
@@ -130,10 +129,16 @@ async def publish(node: Node, lock_token: int) -> None:
         await node.call(f"POST /v1/chat/rooms/r{room}/messages", {"text": NEWS})
 
 
+def job_delays(runs: Path) -> list[float]:
+    """Returns how late each run has started, and lastly how overdue the next one is. Overdue runs are started too, so none is left out."""
+    starts = [*map(float, runs.read_text().split()), time.time()]
+    return [start - int(starts[0]) - number for number, start in enumerate(starts)]
+
+
 async def run(node: Node, runs: Path) -> None:
     await node.await_ready()
     await node.call("PUT /v1/processes/tick", {"kind": "cron", "arguments": {"schedule": "* * * * * *", "command": "tick"}})
-    await until("the job's first run", runs.exists)
+    await until("the job's first run", lambda: runs.exists() and len(job_delays(runs)) > 1)
     lock = json.loads(await node.call("POST /v1/locks/awaited", {"owner": "first", "ttl": "10m"}))
     crowd = await gather_crowd(node)
     queue = json.loads(await node.call("GET /v1/locks/awaited"))["waiting"]
@@ -142,9 +147,14 @@ async def run(node: Node, runs: Path) -> None:
     everybody = [client for clients in crowd.values() for client in clients]
     print("connected " + ", ".join(f"{len(clients)} {kind}" for kind, clients in crowd.items()), flush=True)
 
+    ponging = asyncio.create_task(keep_alive(crowd["chat clients"]))
+    # The clients connect as fast as the processors allow, which may delay the job on any JDK.
+    await until("the job to catch up", lambda: job_delays(runs)[-1] < 1)
+    earlier = job_delays(runs)[:-1]
+    print(f"meanwhile, the job started at most {max(earlier):.2f} s late")
+
     delays: list[float] = []
     probing = asyncio.create_task(probe(node, delays))
-    ponging = asyncio.create_task(keep_alive(crowd["chat clients"]))
     began = time.time()
     await asyncio.sleep(IDLE_SECONDS)
     for kind, clients in crowd.items():
@@ -160,13 +170,12 @@ async def run(node: Node, runs: Path) -> None:
     probing.cancel()
     ponging.cancel()
 
-    starts = [start for start in map(float, runs.read_text().split()) if began < start < ended]
-    gap = max(later - earlier for earlier, later in pairwise([began, *starts, ended]))
+    later = job_delays(runs)[len(earlier) :]
     delay = max(delays, default=ended - began)
     print(f"all {len(everybody)} clients were served within {ended - published:.1f} s")
     print(f"/livez answered {len(delays)} times, within {delay:.2f} s")
-    print(f"the job ran {len(starts)} times in {ended - began:.1f} s, at most {gap:.2f} s apart")
-    if delay > PROBE_SECONDS_MAX or gap > JOB_GAP_SECONDS_MAX:
+    print(f"the job ran {len(later) - 1} times in {ended - began:.1f} s, at most {max(later):.2f} s late")
+    if delay > PROBE_SECONDS_MAX or max(later) > JOB_DELAY_SECONDS_MAX:
         raise RuntimeError("the node was unresponsive")
 
 
