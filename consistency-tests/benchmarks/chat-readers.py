@@ -3,8 +3,8 @@
 
   consistency-tests/benchmarks/chat-readers.py OTHER_LAUNCHER [THIS_LAUNCHER]
 
-One node of each build runs at the same time, and the two get their messages in turn. It takes about 90 seconds, and needs Linux. PORT is the
-first of eight ports. Run "parley train" for both builds first, or the launchers train in the background.
+One node of each build runs at the same time, and the two get their messages in turn. It takes about 90 seconds, and needs Linux. PORT is
+the first of eight ports. Run "parley train" for both builds first, or the launchers train in the background.
 """
 
 import http.client
@@ -107,7 +107,9 @@ def main() -> None:
             alternate(nodes, WARM_UP_SECONDS)
             other, this = alternate(nodes, MEASURE_SECONDS)
         ratios.append(statistics.median(this) / statistics.median(other))
-        print(f"{len(this)} messages: median {statistics.median(this):.1f} ms, the other build {statistics.median(other):.1f} ms", flush=True)
+        print(
+            f"{len(this)} messages: median {statistics.median(this):.1f} ms, the other build {statistics.median(other):.1f} ms", flush=True
+        )
     print(f"a message for {READERS} readers: ratio {statistics.median(ratios):.2f} ({min(ratios):.2f} to {max(ratios):.2f})")
 
 

@@ -15,6 +15,7 @@ from pathlib import Path
 CHAT_CLIENTS, OTHERS = 5_000, 1_000
 # Each client of a room is told of every other one, so one room for all would need 12 million notices.
 ROOMS = 100
+BATCH = 100
 IDLE_SECONDS = 15
 # A frozen node exceeds any limit, so these limits leave room for a busy machine.
 PROBE_SECONDS_MAX, JOB_DELAY_SECONDS_MAX, PHASE_SECONDS_MAX = 3, 4, 60
@@ -84,9 +85,13 @@ class Node:
     async def crowd(self, count: int, status: int, request: Callable[[int], str], headers: str, body: str = "") -> list[Client]:
         """Connects clients in batches, which the node's backlog holds. A status of 0 means that no response is due yet."""
         clients: list[Client] = []
-        while len(clients) < count:
-            clients += await asyncio.gather(*(self.open(request(len(clients) + n), headers, body) for n in range(100)))
-            await until(f"status {status} from {request(0)}", lambda: all(client.status() == status for client in clients[-100:]))
+
+        def have_status() -> bool:
+            return all(client.status() == status for client in clients[-BATCH:])
+
+        for first in range(0, count, BATCH):
+            clients.extend(await asyncio.gather(*(self.open(request(first + n), headers, body) for n in range(BATCH))))
+            await until(f"status {status} from {request(0)}", have_status)
         return clients
 
 

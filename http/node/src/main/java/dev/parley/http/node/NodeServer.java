@@ -77,7 +77,8 @@ final class NodeServer implements OwnServer, AutoCloseable {
             EmbeddedZooKeeper.setAsideData(setup.directory().zookeeper());
             StoredVoters store = guard().unsavedMembershipStore(serverId, voters);
             EmbeddedZooKeeper server = serve(access, false, store);
-            // The client checks the host in the server's certificate, because it was set up for the servers of other nodes.
+            // The client checks the host in the server's certificate, because it was set up for the servers of other
+            // nodes.
             var ensemble = new Ensemble.Embedded(server, self.host() + ":" + self.clientPort());
             try {
                 // Only a server that did start is started again with the node.
