@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -59,6 +60,7 @@ record ChangedLayer(
     boolean keepsShape() {
         return formerValues.keySet().equals(newValues.keySet())
                 && Maps.difference(formerValues, newValues).entriesDiffering().values().stream()
-                        .allMatch(value -> ValueType.of(value.leftValue()) == ValueType.of(value.rightValue()));
+                        .allMatch(value -> ValueType.of(Objects.requireNonNull(value.leftValue()))
+                                == ValueType.of(Objects.requireNonNull(value.rightValue())));
     }
 }
