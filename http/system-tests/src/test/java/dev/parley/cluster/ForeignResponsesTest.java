@@ -98,6 +98,7 @@ final class ForeignResponsesTest {
 
     @Test
     void proxiesCostNoQuorumAndAStrangerIsStillKeptOut() throws IOException {
+        assertNodesRecognizeEachOther();
         electWhileProxiesAnswer(403, "denied", "HTTP 403 \\\"denied\\\"");
         electWhileProxiesAnswer(200, "{}", "HTTP 200 \\\"{}\\\"");
         electWhileProxiesAnswer(200, "", "HTTP 200 without a body");
@@ -114,6 +115,21 @@ final class ForeignResponsesTest {
         assertNotEquals(200, client.get(nodes.port(3), "/readyz").status());
     }
 
+    private void assertNodesRecognizeEachOther() {
+        ParleyProcess.await("n1 to list an instance of n2", () -> {
+            get(2, "/v1/config-apps/orders?profiles=prod&client=web-7");
+            return get(1, "/v1/config-instances/orders").contains("web-7");
+        });
+        ParleyProcess.await("n1 to hear from all nodes", () -> get(1, "/v1/config-instances")
+                .contains("\"unreachable\":[]"));
+        for (String subject : List.of("load", "health", "diagnosis", "scrub", "audit")) {
+            ParleyProcess.await(
+                    "the " + subject + " of n2",
+                    () -> client.get(nodes.port(1), "/v1/members/n2/" + subject).status()
+                            == client.get(nodes.port(2), "/v1/" + subject).status());
+        }
+    }
+
     private void electWhileProxiesAnswer(int status, String body, String quote) throws IOException {
         for (Sidecar sidecar : sidecars) {
             sidecar.answer(status, body);
@@ -124,6 +140,8 @@ final class ForeignResponsesTest {
             assertFalse(get(node, "/v1/status").contains("wrong_secret"));
         }
         assertEquals(503, client.get(nodes.port(1), "/v1/members/n2/load").status());
+        ParleyProcess.await("n1 to miss the instances of the others", () -> get(1, "/v1/config-instances")
+                .contains("\"unreachable\":[\"n2\",\"n3\"]"));
         int leader = await().atMost(BusyMachine.TIMEOUT)
                 .until(this::zooKeeperLeader, Optional::isPresent)
                 .orElseThrow();
