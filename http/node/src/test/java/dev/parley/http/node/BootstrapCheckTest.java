@@ -119,7 +119,7 @@ final class BootstrapCheckTest {
 
     @Test
     void onlyTheServerIdThatAPeerReportsAsDisputedIsTaken() throws IOException {
-        String answer = "{\"follows_log\":true,\"disputed_servers\":[3]}";
+        String answer = "{\"cluster\":\"c\",\"follows_log\":true,\"disputed_servers\":[3]}";
         var check = freshness(true, false, peer(200, true, false), peer(200, answer));
 
         assertEquals(Optional.of(false), check.isFirstFormation(pause));
