@@ -194,11 +194,13 @@ schemas:
     name: The name of the lock or semaphore
     owner: The owner name that the client supplied
     mode: exclusive or shared
+    also_held_as: semaphore, if a semaphore of this name is held too and the caller may read it
   Permits:
     name: The name of the lock or semaphore
     owner: The owner name that the client supplied
     permits: The number of permits
     limit: The semaphore's total number of permits
+    also_held_as: lock, if a lock of this name is held too and the caller may read it
   Elected:
     name: The name of the election
     value: The value that the leader publishes

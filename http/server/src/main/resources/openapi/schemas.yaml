@@ -186,8 +186,8 @@ schemas:
   SemaphoreWish: {owner: text, (ttl): duration, (lease): text, (wait): duration, (permits): integer, limit: integer}
   Candidacy: {candidate: text, (ttl): duration, (lease): text, (wait): duration, (value): text, (value_base64): text}
   StillQueued: {lease: text}
-  Lock: {name: text, owner: text, token: integer, lease: text, mode: text}
-  Permits: {name: text, owner: text, token: integer, lease: text, permits: integer, limit: integer}
+  Lock: {name: text, owner: text, token: integer, lease: text, mode: text, (also_held_as): text}
+  Permits: {name: text, owner: text, token: integer, lease: text, permits: integer, limit: integer, (also_held_as): text}
   Elected: {name: text, candidate: text, token: integer, lease: text, (value): text, (value_base64): text}
   Holders: {name: text, (limit): integer, holders: [Holder], waiting: [Waiter]}
   Holder: {owner: text, token: integer, lease: text, (mode): text, (permits): integer, (since): time}

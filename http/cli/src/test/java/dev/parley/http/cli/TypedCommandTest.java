@@ -282,9 +282,35 @@ final class TypedCommandTest {
 
         assertEquals(3, run("lock", "b", "--ttl", "1m", "--", "sh", "-c", "exit $#", "sh", "--limit", "9", "--"));
         assertEquals("", said());
+    }
 
-        assertEquals(ExitCode.OK, run("run", "orders", "df", "-h"));
-        assertTrue(said().contains("-h/--help is read by parley run"), said());
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        lock backup ./dump -h dbhost        | 64
+        lock backup ./dump -uroot -h dbhost | 64
+        lock backup ./dump -hdbhost         | 64
+        lock backup ./dump db --help        | 64
+        run orders df -h                    | 64
+        lock backup -h                      | 0
+        lock --help backup ./dump           | 0
+        run orders -h df                    | 0
+        """)
+    void aHelpFlagAfterTheProgramsNameIsNoSuccess(String line, int exitCode) {
+        assertEquals(exitCode, run(line.split(" ")), said());
+        assertEquals(exitCode == ExitCode.USAGE, said().contains("not run, because -h/--help is read by"), said());
+        assertEquals(exitCode == ExitCode.OK, out.size() > 0);
+    }
+
+    @Test
+    void onlyATerminalIsToldOfSemaphoresInTheListOfLocks() {
+        assertEquals(ExitCode.OK, run(StreamKind.TERMINAL, out, "locks", "list"));
+        assertEquals("", said());
+        run("locks", "acquire", "pool", "--limit", "2");
+
+        assertEquals(ExitCode.OK, run(StreamKind.TERMINAL, out, "locks", "list"));
+        assertTrue(said().startsWith("semaphores in use: pool;"), said());
+        assertEquals(ExitCode.OK, run("locks", "list"));
+        assertEquals("", said() + out.toString(StandardCharsets.UTF_8));
     }
 
     @Test

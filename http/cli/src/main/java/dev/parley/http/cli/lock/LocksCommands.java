@@ -7,8 +7,10 @@ import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.output.ColumnListing;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.request.PagedListing;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.cli.shared.terminal.StreamKind;
 import dev.parley.http.message.Percent;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,6 +67,8 @@ public final class LocksCommands {
             aliases = "ls",
             description = "Lists the holders and the waiting clients of all locks that are in use.")
     static final class ListLocks extends AskingCommand {
+        private static final int SEMAPHORES_SHOWN_MAX = 10;
+
         @Mixin
         LockOrSemaphore kind = new LockOrSemaphore();
 
@@ -81,6 +85,27 @@ public final class LocksCommands {
                                             .flatMap(lock -> rows(lock).stream())
                                             .toList(),
                             clients));
+            if (!kind.isSemaphore && !form.isJson() && terminal.bytesOut().kind() == StreamKind.TERMINAL) {
+                noteSemaphores();
+            }
+        }
+
+        /** Without this note, a job under {@code parley lock --limit} would seem not to run. */
+        private void noteSemaphores() {
+            try {
+                JsonNode page =
+                        get("/v1/semaphores?limit=" + SEMAPHORES_SHOWN_MAX).json();
+                List<String> names = page.path("items")
+                        .valueStream()
+                        .map(semaphore -> semaphore.path("name").asText())
+                        .toList();
+                if (!names.isEmpty()) {
+                    note("semaphores in use: " + String.join(", ", names)
+                            + (page.path("more").asBoolean() ? " and more" : "") + "; --semaphore lists their holders");
+                }
+            } catch (CommandFailure failure) {
+                note("cannot list the semaphores: " + failure.getMessage());
+            }
         }
     }
 
@@ -136,6 +161,7 @@ public final class LocksCommands {
         @Override
         public void run() {
             JsonNode grant = acquisition.lock(endpoint, terminal, name, limit, lease);
+            LockAcquisition.overlapWarning(grant).ifPresent(this::note);
             print(grant, grant.path("token").asText());
         }
     }

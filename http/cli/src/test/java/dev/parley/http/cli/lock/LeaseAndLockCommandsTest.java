@@ -98,6 +98,25 @@ final class LeaseAndLockCommandsTest {
         assertEquals(1, printed("locks list --semaphore").lines().count());
     }
 
+    private static String warnings(String line) {
+        CommandRun command = run(line);
+        command.output();
+        return command.errors();
+    }
+
+    @Test
+    void aLockAndASemaphoreOfOneNameWarnOfEachOther() {
+        String lock = printed("locks acquire both");
+        assertTrue(warnings("lock both --limit 1 true").startsWith("warning: the lock both is held too"));
+        assertEquals("", warnings("lock both-not --limit 1 true"));
+        printed("locks release both " + lock);
+
+        String permit = printed("locks acquire both --limit 2");
+        assertEquals("", warnings("lock both --limit 2 true"));
+        assertTrue(warnings("locks acquire both").startsWith("warning: the semaphore both is held too"));
+        printed("locks release both --semaphore " + permit);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"list", "show", "release"})
     void aLockCanHaveTheNameOfASubcommand(String name) {

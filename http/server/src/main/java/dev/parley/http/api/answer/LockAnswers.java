@@ -13,6 +13,7 @@ import dev.parley.store.data.Lock.Holder;
 import dev.parley.store.data.Lock.Waiter;
 import dev.parley.store.data.LockName;
 import java.util.List;
+import java.util.Optional;
 
 /** How clients see locks, semaphores, elections and guards: the answers to commands about them, for {@link Outcomes}, and their JSON. */
 public final class LockAnswers {
@@ -21,7 +22,7 @@ public final class LockAnswers {
     /** @param revision of the store after the command */
     static Answer answer(Outcome.LockDone done, long revision, Command command) {
         return switch (done) {
-            case Outcome.LockGranted granted -> granted(granted, revision, command);
+            case Outcome.LockGranted granted -> granted(granted, revision, command, Optional.empty());
             case Outcome.LockReleased(long at) -> Answer.of(204).revision(at);
             case Outcome.GuardStored(long at, boolean created) -> guard((LockCommand.PutGuard) command, at, created);
             case Outcome.LockAbandoned(List<Holder> holders, List<Waiter> waiting) ->
@@ -30,12 +31,16 @@ public final class LockAnswers {
         };
     }
 
-    /** @param revision of the store after the command, or when the grant was seen */
-    public static Answer granted(Outcome.LockGranted granted, long revision, Command command) {
+    /**
+     * @param revision of the store after the command, or when the grant was seen
+     * @param alsoHeldAs the other kind of lock that is held under the same name
+     */
+    public static Answer granted(
+            Outcome.LockGranted granted, long revision, Command command, Optional<LockName.Kind> alsoHeldAs) {
         LockName name = granted.lock();
         Holder holder = granted.holder();
         int limit = command instanceof LockCommand.Acquire acquire ? acquire.limit() : 1;
-        Answer answer = Answer.json(granted.fresh() ? 201 : 200, grant(name, holder, limit))
+        Answer answer = Answer.json(granted.fresh() ? 201 : 200, grant(name, holder, limit, alsoHeldAs))
                 .revision(granted.fresh() ? holder.token() : revision);
         return granted.fresh()
                 ? answer.header(
@@ -94,13 +99,14 @@ public final class LockAnswers {
     // -- as JSON --------------------------------------------------------------------------------------------------
 
     /** @param limit permits of the semaphore */
-    private static JsonWriter grant(LockName name, Holder holder, int limit) {
+    private static JsonWriter grant(LockName name, Holder holder, int limit, Optional<LockName.Kind> alsoHeldAs) {
         JsonWriter json = new JsonWriter(256);
         json.object().name("name").text(name.name());
         fields(json, name.kind(), holder);
         if (name.kind() == LockName.Kind.SEMAPHORE) {
             json.name("limit").number(limit);
         }
+        alsoHeldAs.ifPresent(kind -> json.name("also_held_as").text(kind.text()));
         return json.end();
     }
 

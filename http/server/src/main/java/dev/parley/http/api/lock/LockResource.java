@@ -33,6 +33,7 @@ import dev.parley.store.data.Lock;
 import dev.parley.store.data.LockName;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Result;
+import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.view.Locks;
 import io.javalin.http.Context;
 import java.io.EOFException;
@@ -118,6 +119,10 @@ public final class LockResource implements Resource {
 
     private Answer answer(
             ApiRequest request, LockBody body, Optional<Duration> round, Result result, Duration timeout) {
+        if (Outcomes.first(result) instanceof Result.Decided(Outcome.LockGranted grant, long revision)) {
+            Answer answer = granted(request, grant, revision, body.command());
+            return Outcomes.isReplay(result) ? Outcomes.again(() -> answer) : answer;
+        }
         return result instanceof Result.Decided(Outcome.LockQueued queued, long at)
                 ? await(
                         request,
@@ -141,7 +146,7 @@ public final class LockResource implements Resource {
             when !grant.fresh() && queued.round().isPresent() ->
                 stillQueued(grant.holder().claim().lease());
             case Ended.Granted(Outcome.LockGranted grant, long revision) ->
-                LockAnswers.granted(grant, revision, queued.command());
+                granted(request, grant, revision, queued.command());
             case Ended.Withdrawn(Result.Decided withdrawal) ->
                 Outcomes.answer(withdrawal, Outcomes.Asked.of(queued.command()));
             case Ended.LeaseEnded(long lease, long revision) ->
@@ -158,6 +163,28 @@ public final class LockResource implements Resource {
                 throw new Request.ClientGone(new EOFException("the client hung up while it waited for a lock"));
             case Ended.Revoked revoked -> throw Outcomes.refusal(Replica.Refusal.NO_RIGHT);
         };
+    }
+
+    private static Answer granted(ApiRequest request, Outcome.LockGranted grant, long revision, Command command) {
+        return LockAnswers.granted(grant, revision, command, alsoHeldAs(request, grant.lock()));
+    }
+
+    /** A lock and a semaphore of one name do not exclude each other, which surprises the users of other stores. */
+    private static Optional<LockName.Kind> alsoHeldAs(ApiRequest request, LockName name) {
+        if (name.kind() == LockName.Kind.ELECTION || !request.caller().sees(AccessKind.LOCK, name.name())) {
+            return Optional.empty();
+        }
+        LockName.Kind other = name.kind() == LockName.Kind.LOCK ? LockName.Kind.SEMAPHORE : LockName.Kind.LOCK;
+        return request.replica().view().flatMap(newest -> {
+            try (newest) {
+                return Locks.find(newest, new LockName(other, name.name()))
+                        .filter(lock -> !lock.holders().isEmpty())
+                        .map(held -> other);
+            } catch (StoreFailure unreadable) {
+                // The grant is committed, and the client must learn of it.
+                return Optional.empty();
+            }
+        });
     }
 
     private static Answer stillQueued(long lease) {

@@ -4,11 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /**
  * Finds the words that a command takes away from the program that it runs. In {@code parley lock a ./purge --limit 100}, the option belongs
- * to {@code parley}. Scripts may rely on that, so it gets a warning instead of a new meaning.
+ * to {@code parley}. Scripts may rely on that, so it gets a warning instead of a new meaning. Only a help flag is refused,
+ * because the command would report success without having run the program.
  */
 public final class ProgramArguments {
     /** The label of a parameter that consists of a program and its arguments. */
@@ -16,11 +18,17 @@ public final class ProgramArguments {
 
     private ProgramArguments() {}
 
+    /** @throws ParameterException if a help flag follows the program's name */
     public static List<String> warnings(ParseResult command) {
         List<String> program = List.of();
         List<String> taken = new ArrayList<>();
         for (ArgSpec argument : command.matchedArgs()) {
             if (argument instanceof OptionSpec option) {
+                if (!program.isEmpty() && option.usageHelp()) {
+                    throw new ParameterException(
+                            command.commandSpec().commandLine(),
+                            "the program was not run, because " + sentence(command, String.join("/", option.names())));
+                }
                 if (!program.isEmpty()) {
                     taken.add(String.join("/", option.names()));
                 }
@@ -32,10 +40,11 @@ public final class ProgramArguments {
         if (words.contains("--") && words.size() - words.indexOf("--") - 1 < program.size()) {
             taken.add("--");
         }
-        return taken.stream()
-                .distinct()
-                .map(word -> word + " is read by " + command.commandSpec().qualifiedName()
-                        + " and does not reach the program; put -- before the program's name to pass it on")
-                .toList();
+        return taken.stream().distinct().map(word -> sentence(command, word)).toList();
+    }
+
+    private static String sentence(ParseResult command, String word) {
+        return word + " is read by " + command.commandSpec().qualifiedName()
+                + " and does not reach the program; put -- before the program's name to pass it on";
     }
 }
