@@ -6,12 +6,17 @@ stock_path() {
   echo "$work/stock:http/spring-boot-starter/target/classes:http/client/target/classes:$(libraries web,database "$boot")"
 }
 
-build_stock() {
-  local boot=${boots[0]} jars=(http/spring-boot-starter/target/parley-*.jar)
-  [ ! -d "$work/stock" ] || return 0
+build_starter() {
+  local jars=(http/spring-boot-starter/target/parley-*.jar)
   if [ ! -f "${jars[0]}" ] || [ -n "$(find http/spring-boot-starter/src/main -newer "${jars[0]}")" ]; then
     ./mvnw -B -q -pl http/spring-boot-starter -am -Dmaven.test.skip package
   fi
+}
+
+build_stock() {
+  local boot=${boots[0]}
+  [ ! -d "$work/stock" ] || return 0
+  build_starter
   javac -J-XX:TieredStopAtLevel=1 --release 17 -proc:none -d "$work/stock" -cp "$(stock_path)" "$apps"/starter/Stock*.java
 }
 

@@ -104,6 +104,22 @@ repository() {
   [ $differing = 0 ]
 }
 
+# Both Boots bind the same values from Parley as from random files, unless apply has warned. SEEDS is the number of services.
+binding() {
+  local boot path status=0
+  build_starter
+  path=$(class_path RandomFiles client,database "${boots[0]}")
+  "${small_java[@]}" -cp "$path" RandomFiles "$logs/files" "${SEEDS:-48}"
+  "$parley" config apply "$logs/files" --profiles prod,extra >"$logs/apply.log" 2>&1
+  for boot in "${boots[@]}"; do
+    path=$(class_path BoundValues client,database "$boot"):http/spring-boot-starter/target/classes:http/client/target/classes
+    timeout 900 "${small_java[@]}" -cp "$path" BoundValues "$logs/files" "$logs/downloads" "$logs/apply.log" "$url" "$(token admin)" \
+      >"$logs/boot-$boot.log" 2>&1 || status=1
+    sed -n "s/^result:/Boot $boot:/p" "$logs/boot-$boot.log"
+  done
+  [ $status = 0 ]
+}
+
 # Three clients read a list, a profile and a secret, with a token that can only read these layers.
 secrets() {
   local boot token

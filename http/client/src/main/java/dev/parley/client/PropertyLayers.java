@@ -23,9 +23,9 @@ public record PropertyLayers(List<Layer> layers, Set<String> secrets) {
     }
 
     /**
-     * @param name such as {@code db.hosts[0].port}
-     * @param value a boolean, an integer or a string. Other numbers are strings, so that they keep their digits. A null, an empty list and
-     *     an empty object are the empty string
+     * @param name such as {@code db.hosts[0].port}. The key of a map is in brackets if it is a negative number or a fraction
+     * @param value a boolean, an integer or a string. Other numbers are strings, so that they keep their digits. A null and an empty list
+     *     are the empty string. An empty object is no property, unless an element of a list has nothing else
      */
     public record Property(String name, Object value) {
         /** Leaves out the value, which may be a secret. */

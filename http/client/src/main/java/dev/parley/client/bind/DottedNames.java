@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BinaryOperator;
 
 /**
  * Finds values in a tree whose keys may span several levels: {@code {"db":{"pool":20}}} and {@code {"db.pool":20}} both set {@code
@@ -34,9 +35,13 @@ public final class DottedNames {
 
     /** Returns the name of a layer's entry, whose path escapes slashes and tildes as a JSON pointer does. */
     static String ofEntry(String path) {
+        return ofEntry(path, DottedNames::join);
+    }
+
+    static String ofEntry(String path, BinaryOperator<String> join) {
         String name = "";
         for (String segment : path.split("/", -1)) {
-            name = join(name, segment.replace("~1", "/").replace("~0", "~"));
+            name = join.apply(name, segment.replace("~1", "/").replace("~0", "~"));
         }
         return name;
     }

@@ -16,6 +16,9 @@ import java.util.regex.Pattern;
 public final class FlatLayers {
     private static final Pattern FROM_FIRST_INDEX = Pattern.compile("\\[[0-9]+].*", Pattern.DOTALL);
 
+    /** Outside brackets, Spring drops a sign and splits a key at its point. */
+    private static final Pattern NEEDS_BRACKETS = Pattern.compile("-[0-9]++|[-+]?[0-9]*+\\.[0-9]++([eE][-+]?[0-9]++)?");
+
     private FlatLayers() {}
 
     /**
@@ -29,13 +32,13 @@ public final class FlatLayers {
         for (JsonNode layer : layers) {
             NavigableMap<String, JsonNode> values = new TreeMap<>();
             for (Map.Entry<String, JsonNode> entry : layer.path("entries").properties()) {
-                define(DottedNames.ofEntry(entry.getKey()), entry.getValue(), values);
+                define(DottedNames.ofEntry(entry.getKey(), FlatLayers::join), entry.getValue(), values);
             }
             ArrayNode properties = flatLayers
                     .addObject()
                     .put("prefix", layer.path("prefix").asText())
                     .putArray("properties");
-            values.forEach((name, value) -> spellOut(name, value, properties));
+            values.forEach((name, value) -> spellOut(name, value, false, properties));
         }
         new TreeSet<>(secrets).forEach(result.putArray("secrets")::add);
         return result;
@@ -43,9 +46,8 @@ public final class FlatLayers {
 
     /** A later entry wins. A whole list and separately stored elements replace each other, and never mix. */
     private static void define(String name, JsonNode value, NavigableMap<String, JsonNode> values) {
-        if (value.isObject() && !value.isEmpty()) {
-            value.properties()
-                    .forEach(member -> define(DottedNames.join(name, member.getKey()), member.getValue(), values));
+        if (value.isObject()) {
+            value.properties().forEach(member -> define(join(name, member.getKey()), member.getValue(), values));
             return;
         }
         values.remove(withoutIndex(name));
@@ -58,17 +60,31 @@ public final class FlatLayers {
         return FROM_FIRST_INDEX.matcher(name).replaceFirst("");
     }
 
-    private static void spellOut(String name, JsonNode value, ArrayNode properties) {
+    private static String join(String parent, String key) {
+        return !parent.isEmpty() && NEEDS_BRACKETS.matcher(key).matches()
+                ? parent + "[" + key + "]"
+                : DottedNames.join(parent, key);
+    }
+
+    private static void spellOut(String name, JsonNode value, boolean keepsEmptyMaps, ArrayNode properties) {
+        if (value.isObject() && value.isEmpty() && !keepsEmptyMaps) {
+            return;
+        }
         if (value.isNull() || (value.isContainerNode() && value.isEmpty())) {
             properties.addObject().put("name", name).put("value", "");
         } else if (value.isArray()) {
             for (int i = 0; i < value.size(); i++) {
-                spellOut(name + "[" + i + "]", value.get(i), properties);
+                int before = properties.size();
+                spellOut(name + "[" + i + "]", value.get(i), false, properties);
+                if (properties.size() == before) {
+                    // Spring refuses a list with a gap, so an element that consists of empty maps stays.
+                    spellOut(name + "[" + i + "]", value.get(i), true, properties);
+                }
             }
         } else if (value.isObject()) {
             value.properties()
-                    .forEach(
-                            member -> spellOut(DottedNames.join(name, member.getKey()), member.getValue(), properties));
+                    .forEach(member ->
+                            spellOut(join(name, member.getKey()), member.getValue(), keepsEmptyMaps, properties));
         } else if (value.isTextual() || value.isBoolean() || value.isIntegralNumber()) {
             properties.addObject().put("name", name).set("value", value);
         } else {

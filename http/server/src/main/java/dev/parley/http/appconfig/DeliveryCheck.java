@@ -30,6 +30,7 @@ public record DeliveryCheck(List<String> problems, List<String> warnings) {
             var variables = new ConfigVariables(config.definitions(), lines);
             clashes.addAll(properties.clashes());
             clashes.addAll(variables.clashes());
+            clashes.addAll(NumberKeys.clashes(lines));
             requirePassable(variables.environment());
             properties.text();
         } catch (UnrepresentableConfig problem) {

@@ -43,14 +43,48 @@ public final class MergedConfig {
     private boolean dependsOnEntryOrder;
     private boolean extendsNumberedMap;
 
-    private MergedConfig() {}
+    private final Naming naming;
+
+    /** How the keys of an entry become names. */
+    private enum Naming {
+        PARLEY,
+        /** Omits empty maps, and {@linkplain NumberKeys#join brackets} the keys that Spring would misread. */
+        SPRING;
+
+        String of(String entry) {
+            return this == PARLEY
+                    ? PropertyNames.of(entry)
+                    : PropertyNames.keys(entry).stream().reduce(this::join).orElseThrow();
+        }
+
+        String join(String parent, String key) {
+            return this == PARLEY ? PropertyNames.join(parent, key) : NumberKeys.join(parent, key);
+        }
+
+        boolean omits(JsonNode value) {
+            return this == SPRING && value.isObject() && value.isEmpty();
+        }
+    }
+
+    private MergedConfig(Naming naming) {
+        this.naming = naming;
+    }
 
     /**
      * @param layers weakest first
      * @throws UnrepresentableConfig when the objects of the layers have too many members
      */
     public static MergedConfig of(List<ConfigLayer> layers) {
-        MergedConfig merged = new MergedConfig();
+        return of(layers, Naming.PARLEY);
+    }
+
+    /** As {@link #of}, with the {@link #scalars} that Spring Boot would get from the files behind the layers. */
+    public static MergedConfig forSpring(List<ConfigLayer> layers) {
+        return of(layers, Naming.SPRING);
+    }
+
+    private static MergedConfig of(List<ConfigLayer> layers, Naming naming) {
+        MergedConfig merged = new MergedConfig(naming);
         for (int rank = 0; rank < layers.size(); rank++) {
             merged.addLayer(layers.get(rank), rank);
         }
@@ -62,9 +96,9 @@ public final class MergedConfig {
         layer.entries().forEach((entry, json) -> {
             Source source = new Source(layer.prefix(), entry, List.of(), rank);
             if (isObject(json)) {
-                defineMembers(PropertyNames.of(entry), JsonReader.stored(json), source);
+                defineMembers(naming.of(entry), JsonReader.stored(json), source);
             } else {
-                define(PropertyNames.of(entry), json, source);
+                define(naming.of(entry), json, source);
             }
         });
         List<Property> added = definitions.subList(first, definitions.size());
@@ -98,13 +132,16 @@ public final class MergedConfig {
     }
 
     private void defineMembers(String name, JsonNode value, Source source) {
+        if (naming.omits(value)) {
+            return;
+        }
         if (!value.isObject() || value.isEmpty()) {
             define(name, Bytes.utf8(value.toString()), source);
             return;
         }
         budget.charge(name);
         for (Map.Entry<String, JsonNode> member : value.properties()) {
-            defineMembers(PropertyNames.join(name, member.getKey()), member.getValue(), source.member(member.getKey()));
+            defineMembers(naming.join(name, member.getKey()), member.getValue(), source.member(member.getKey()));
         }
     }
 
@@ -153,7 +190,7 @@ public final class MergedConfig {
 
     /** This configuration without the other names. */
     MergedConfig only(Set<String> names) {
-        var part = new MergedConfig();
+        var part = new MergedConfig(naming);
         part.byName.putAll(Maps.filterKeys(byName, names::contains));
         part.firstSpellings.putAll(firstSpellings);
         definitions.stream().filter(property -> names.contains(property.name())).forEach(part.definitions::add);
@@ -220,7 +257,7 @@ public final class MergedConfig {
 
     /**
      * The properties with their lists spelled out as {@code hosts[0].port}. A null, an empty list and an empty object become an empty
-     * string, as they do in Spring.
+     * string.
      *
      * @throws UnrepresentableConfig when the lists have too many elements
      */
@@ -235,30 +272,43 @@ public final class MergedConfig {
 
     /** The {@link #scalars} with their sources. */
     List<ConfigLine> lines() {
-        return linesOf(byName.values());
+        List<ConfigLine> lines = linesOf(byName.values(), naming);
+        return naming == Naming.SPRING ? NumberKeys.merged(lines) : lines;
     }
 
     static List<ConfigLine> linesOf(Collection<Property> properties) {
+        return linesOf(properties, Naming.PARLEY);
+    }
+
+    private static List<ConfigLine> linesOf(Collection<Property> properties, Naming naming) {
         List<ConfigLine> lines = new ArrayList<>(properties.size());
         ExpansionBudget elements = new ExpansionBudget();
         for (Property property : properties) {
-            spellOut(property.name(), JsonReader.stored(property.json()), property.source(), elements, lines);
+            spellOut(property.name(), JsonReader.stored(property.json()), property.source(), naming, elements, lines);
         }
         return lines;
     }
 
     private static void spellOut(
-            String name, JsonNode value, Source source, ExpansionBudget budget, List<ConfigLine> into) {
+            String name, JsonNode value, Source source, Naming naming, ExpansionBudget budget, List<ConfigLine> into) {
         budget.charge(name);
+        if (naming.omits(value)) {
+            return;
+        }
         if (value.isNull() || value.isContainerNode() && value.isEmpty()) {
             into.add(new ConfigLine(name, TextNode.valueOf(""), source));
         } else if (value.isArray()) {
             for (int i = 0; i < value.size(); i++) {
-                spellOut(name + "[" + i + "]", value.get(i), source, budget, into);
+                int before = into.size();
+                spellOut(name + "[" + i + "]", value.get(i), source, naming, budget, into);
+                if (into.size() == before) {
+                    // Spring refuses a list with a gap, so an element that consists of empty maps stays.
+                    spellOut(name + "[" + i + "]", value.get(i), source, Naming.PARLEY, budget, into);
+                }
             }
         } else if (value.isObject()) {
             for (Map.Entry<String, JsonNode> member : value.properties()) {
-                spellOut(PropertyNames.join(name, member.getKey()), member.getValue(), source, budget, into);
+                spellOut(naming.join(name, member.getKey()), member.getValue(), source, naming, budget, into);
             }
         } else {
             into.add(new ConfigLine(name, value, source));

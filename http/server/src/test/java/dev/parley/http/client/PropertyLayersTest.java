@@ -17,9 +17,27 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class PropertyLayersTest {
     private static final List<String> PATHS = List.of(
-            "db/hosts", "db.hosts", "db.hosts[0]", "db.hosts[1]/port", "db.hosts.a", "db/[~1a~0]", "db.hosts[a]");
-    private static final List<String> VALUES =
-            List.of("7", "true", "\"é\"", "null", "[]", "{}", "[1,[2],{\"port\":null}]", "{\"a\":[3],\"[0]\":4}");
+            "db/hosts",
+            "db.hosts",
+            "db.hosts[0]",
+            "db.hosts[1]/port",
+            "db.hosts.a",
+            "db/[~1a~0]",
+            "db.hosts[a]",
+            "db/-1",
+            "db[-1]",
+            "db/0.5");
+    private static final List<String> VALUES = List.of(
+            "7",
+            "true",
+            "\"é\"",
+            "null",
+            "[]",
+            "{}",
+            "[1,[2],{\"port\":null}]",
+            "{\"a\":[3],\"[0]\":4}",
+            "{\"-1\":{},\"0.5\":5}",
+            "[{},{\"a\":{}},{\"a\":{},\"-1\":6}]");
 
     @AutoClose
     private final TestServer server = TestServer.start();

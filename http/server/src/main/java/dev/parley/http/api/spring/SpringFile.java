@@ -60,7 +60,7 @@ record SpringFile(String applications, String profiles, ProgramForm form) {
     }
 
     byte[] render(List<ConfigLayer> layers, boolean resolvesPlaceholders) {
-        MergedConfig merged = MergedConfig.of(layers);
+        MergedConfig merged = MergedConfig.forSpring(layers);
         List<Scalar> stored = form == ProgramForm.PROPERTIES ? merged.relaxedScalars() : merged.scalars();
         List<Scalar> scalars = resolvesPlaceholders ? SpringPlaceholders.resolve(stored) : stored;
         if (form == ProgramForm.PROPERTIES) {

@@ -176,7 +176,7 @@ public final class SpringResource implements Protocol {
                     .text(sourceName(layer.prefix()))
                     .name("source")
                     .object();
-            List<Scalar> scalars = MergedConfig.of(List.of(layer)).scalars();
+            List<Scalar> scalars = MergedConfig.forSpring(List.of(layer)).scalars();
             for (Scalar scalar : scalars) {
                 json.member(scalar.name()).json(scalar.value().toString());
             }

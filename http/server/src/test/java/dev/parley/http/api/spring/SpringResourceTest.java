@@ -38,6 +38,13 @@ class SpringResourceTest {
               {"path":"web-shop/prod/log.level.shop","value":"debug"},
               {"path":"pools/_base/db","value":{"max-size":10,"read-hosts":["a","b"],"limit":"${db.max-size}"}},
               {"path":"pools/prod/db","value":{"maxSize":20,"readHosts":["c"]}},
+              {"path":"codes/_base/results/-1","value":"declined"},
+              {"path":"codes/_base/errors","value":{"404":"base","503":"busy"}},
+              {"path":"codes/_base/groups/404","value":["a","b"]},
+              {"path":"codes/_base/headers","value":{}},
+              {"path":"codes/_base/routes","value":[{"headers":{}},{"headers":{},"rates":{"0.5":1}}]},
+              {"path":"codes/prod/errors[404]","value":"prod"},
+              {"path":"codes/prod/groups[404][0]","value":"c"},
               {"path":"billing/default/port","value":0},
               {"path":"billing/prod/rate","value":1.10}]}""").revision();
     }
@@ -54,7 +61,7 @@ class SpringResourceTest {
         assertEquals("""
                 {"name":"orders","profiles":["prod"],"label":null,"version":"%d","state":null,"propertySources":[\
                 {"name":"parley:orders-prod","source":{"db.pool":20}},\
-                {"name":"parley:orders","source":{"cors[/**].list":"","cors[/**].map":"","cors[/**].none":"","hosts[0]":"a","hosts[1].port":1}},\
+                {"name":"parley:orders","source":{"cors[/**].list":"","cors[/**].none":"","hosts[0]":"a","hosts[1].port":1}},\
                 {"name":"parley:application","source":{"log.level":"info"}}]}""".formatted(revision), reply.body());
         assertEquals(Optional.of("application/json"), reply.header("Content-Type"));
         assertEquals(Optional.of("no-store"), reply.header("Cache-Control"));
@@ -132,6 +139,31 @@ class SpringResourceTest {
                         .body()
                         .lines()
                         .sorted()
+                        .toList());
+    }
+
+    @Test
+    void keysThatSpringWouldMisreadAreInBracketsAndEmptyMapsAreOmitted() {
+        assertEquals(
+                """
+                {"errors.404":"base","errors.503":"busy","groups.404[0]":"a","groups.404[1]":"b",\
+                "results[-1]":"declined","routes[0].headers":"","routes[1].rates[0.5]":1}""",
+                server.get("/spring/codes/dev")
+                        .json()
+                        .at("/propertySources/0/source")
+                        .toString());
+        String own = server.get("/v1/config-apps/codes?as=properties").body();
+        assertTrue(own.contains("\nheaders=\n") && own.contains("\nresults.-1=declined\n"), own);
+    }
+
+    @Test
+    void aFileGivesBothSpellingsOfANumberTheValueOfTheStrongerLayer() {
+        assertEquals(
+                List.of("errors.404=prod", "errors.503=busy", "errors[404]=prod", "groups[404][0]=c"),
+                server.get("/spring/codes-prod.properties")
+                        .body()
+                        .lines()
+                        .filter(line -> line.matches("(errors|groups).*"))
                         .toList());
     }
 

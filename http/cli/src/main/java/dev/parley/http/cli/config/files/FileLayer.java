@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -31,7 +30,7 @@ import java.util.stream.IntStream;
 /** What the files define below one prefix. A later document replaces the settings of an earlier one. */
 public final class FileLayer {
     private final String prefix;
-    private final Set<String> files = new LinkedHashSet<>();
+    private final Map<String, ConfigFile> files = new LinkedHashMap<>();
 
     /** For each {@linkplain EntryPaths#setting setting}, its values by path. The settings of later documents come later. */
     private final Map<String, Map<String, FileValue>> settings = new LinkedHashMap<>();
@@ -85,12 +84,17 @@ public final class FileLayer {
 
     /** The names of the files that contribute, weakest first. */
     List<String> files() {
-        return List.copyOf(files);
+        return List.copyOf(files.keySet());
+    }
+
+    /** The files that contribute, weakest first. */
+    List<ConfigFile> sources() {
+        return List.copyOf(files.values());
     }
 
     /** The files, for messages. */
     String origin() {
-        return files.isEmpty() ? "(no file)" : String.join(", ", files);
+        return files.isEmpty() ? "(no file)" : String.join(", ", files.keySet());
     }
 
     void remove(String setting) {
@@ -102,7 +106,7 @@ public final class FileLayer {
     }
 
     void add(ConfigFile file, List<FileValue> document) {
-        files.add(file.name());
+        files.put(file.name(), file);
         documents.add(document);
         Map<String, Map<String, FileValue>> added = new HashMap<>();
         for (FileValue value : document) {

@@ -29,7 +29,8 @@ public final class FileLayers {
     private static final Comparator<Assigned> WEAKEST_FIRST = Comparator.comparing(Assigned::isProfileFile)
             .thenComparing(assigned -> assigned.file().format());
 
-    private static final Pattern UNLIKELY_APPLICATION = Pattern.compile("(appsettings|values)([-.].*)?");
+    /** The files of .NET and of Helm. */
+    static final Pattern UNLIKELY_APPLICATION = Pattern.compile("(appsettings|values)([-.].*)?");
 
     private FileLayers() {}
 
@@ -58,6 +59,7 @@ public final class FileLayers {
         layers.values().forEach(layer -> layer.dropDuplicateNames(warnings));
         layers.values().forEach(layer -> layer.overrideOtherSpellings(warnings));
         layers.values().forEach(layer -> warnOfSharedName(layer, warnings));
+        UnexpandedReferences.in(layers.values()).forEach(warnings);
         return List.copyOf(layers.values());
     }
 
@@ -85,6 +87,7 @@ public final class FileLayers {
                     + "; export with --relative, or apply it with --to /");
         }
         warnOfSharedName(layer, warnings);
+        UnexpandedReferences.in(List.of(layer)).forEach(warnings);
         return layer;
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.appconfig.NumberKeys;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
 import dev.parley.http.cli.shared.client.NodeAnswer;
@@ -83,6 +84,7 @@ abstract class FilesCommand extends AskingCommand {
             listApplicationsWithoutFile(files, storedLayers);
         }
         diffs.forEach(diff -> PlanSecrets.warnings(diff).forEach(this::warn));
+        diffs.forEach(diff -> SpringWarnings.causedBy(diff).forEach(this::warnOfChange));
         var plan = new FilePlan(
                 diffs,
                 SchemaChange.between(files.schemas(), stored),
@@ -91,6 +93,7 @@ abstract class FilesCommand extends AskingCommand {
         if (!plan.hasChanges()) {
             PlanSecrets.warnings(files.layers().stream().flatMap(layer -> layer.values().values().stream()))
                     .forEach(this::warn);
+            files.layers().forEach(layer -> SpringWarnings.standingIn(layer).forEach(this::warn));
             files.applications().forEach(new StandingWarnings(stored, storedLayers, this::warn)::check);
         }
         return plan;
@@ -187,6 +190,10 @@ abstract class FilesCommand extends AskingCommand {
         }
     }
 
+    private void warnOfChange(String warning) {
+        warn(warning);
+    }
+
     /** With {@code --prune} the files are meant to be complete, so a layer without a file is a difference. */
     final boolean lacksLayers() {
         return options.prune && unfilled.stream().anyMatch(UnfilledLayer::isCovered);
@@ -230,6 +237,7 @@ abstract class FilesCommand extends AskingCommand {
             effect = effect.withoutTargets();
         }
         effect.warnings().forEach(this::warn);
+        effect.warnings().stream().filter(NumberKeys::isWarning).forEach(this::warnOfChange);
         if (effect.json().isMissingNode()) {
             // A former release would store a schema as an ordinary value, and check nothing against it.
             if (!plan.schemas().isEmpty()) {

@@ -150,6 +150,38 @@ final class FileOptionsTest {
         assertRefused("./ --expand", "the file is larger than 8 MiB");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        HOST=a;URL=$HOST           |                      |        | .env: URL
+        URL="$HOST/x";HOST=a       |                      |        | .env: URL
+        URL=${HOST:-b};HOST=a      |                      |        | .env: URL
+        PATH=a;PATH=$PATH:b        |                      |        | .env: PATH
+        HOST=a                     | URL=${HOST:-b}       |        | .env.prod: URL
+        HOST=a                     | HOST=${HOST:-b}      |        | .env.prod: HOST
+        URL=${HOST:-b}             | HOST=a               |        | .env: URL
+        URL=${HOST:-b}             | HOST=a;URL=c         |        |
+        HOST=${HOST:-b}            | HOST=a               |        |
+        A=1                        | URL=${HOST:-b}       | HOST=a |
+        HOST=a;URL=${HOST:-b}      | PASSWORD=pa$word     |        |
+        HOST=a;A='$HOST'           | B="\\$HOST"          |        |
+        HOST=a;URL=$HOST;URL=fixed |                      |        |
+        """)
+    void anUnexpandedReferenceGetsAWarningIfTheFilesDefineItsName(String base, String prod, String dev, String warned)
+            throws IOException {
+        write(".env", base.replace(';', '\n'));
+        write(".env.prod", prod == null ? "" : prod.replace(';', '\n'));
+        write(".env.dev", dev == null ? "" : dev);
+
+        read("./ --app web --profiles prod,dev --expand");
+
+        assertEquals(
+                Stream.ofNullable(warned).toList(),
+                warnings.stream()
+                        .filter(warning -> warning.contains(" refers to "))
+                        .map(warning -> warning.replaceFirst(" refers to a name .*", ""))
+                        .toList());
+    }
+
     @Test
     void aSchemaFillsNoLayer() throws IOException {
         create("a.schema.json");

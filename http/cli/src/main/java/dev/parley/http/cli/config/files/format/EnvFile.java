@@ -2,7 +2,12 @@ package dev.parley.http.cli.config.files.format;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -19,12 +24,15 @@ final class EnvFile {
     private static final Pattern TRAILING_COMMENT = Pattern.compile("\\h#");
     private static final Pattern ESCAPED_APOSTROPHE = Pattern.compile("\\\\'");
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{(\\w++)(?::-([^${}\"\\\\\n]*+))?}");
+    private static final Pattern WITHOUT_BRACES = Pattern.compile("\\$([A-Za-z_]\\w*+)");
 
+    private final Map<String, Set<EnvReference>> unexpanded = new LinkedHashMap<>();
     private final ObjectNode variables = JsonNodeFactory.instance.objectNode();
     private final boolean expands;
     private final String text;
     private final Diagnostics diagnostics;
     private final Matcher matcher;
+    private String key = "";
     private long expandedChars;
     private int position;
     private int line = 1;
@@ -38,6 +46,12 @@ final class EnvFile {
 
     static ObjectNode parse(String text, boolean expands, Diagnostics diagnostics) {
         return new EnvFile(withLineFeeds(text), expands, diagnostics).variables();
+    }
+
+    static List<EnvReference> unexpandedIn(String text, Diagnostics diagnostics) {
+        var file = new EnvFile(withLineFeeds(text), true, diagnostics);
+        file.variables();
+        return file.unexpanded.values().stream().flatMap(Set::stream).toList();
     }
 
     /**
@@ -58,11 +72,12 @@ final class EnvFile {
             if (!consume(ASSIGNMENT)) {
                 throw diagnostics.error(line, "expected NAME=value");
             }
-            String name = matcher.group(1);
-            if (variables.has(name)) {
-                diagnostics.warn(line, name + " is set again; the last value wins");
+            key = matcher.group(1);
+            if (variables.has(key)) {
+                diagnostics.warn(line, key + " is set again; the last value wins");
+                unexpanded.remove(key);
             }
-            variables.put(name, consume(OPENING_QUOTE) ? quoted() : unquoted());
+            variables.put(key, consume(OPENING_QUOTE) ? quoted() : unquoted());
         }
         return variables;
     }
@@ -89,6 +104,12 @@ final class EnvFile {
         if (isReference && !expands) {
             diagnostics.warn(line, "${…} is not expanded; add --expand, or use single quotes if it is meant as text");
         }
+        if (expands && source.charAt(index) == '$' && !source.startsWith("\\", index - 1)) {
+            Matcher bare = WITHOUT_BRACES.matcher(source).region(index, source.length());
+            if (bare.lookingAt()) {
+                noteUnexpanded(bare.group(1));
+            }
+        }
         if (!isReference || !expands) {
             value.append(source.charAt(index));
             return index + 1;
@@ -97,6 +118,9 @@ final class EnvFile {
         if (!reference.lookingAt() || !variables.has(reference.group(1)) && reference.group(2) == null) {
             throw diagnostics.error(
                     line, "a reference must have the form ${NAME:-default}, or ${NAME} if an earlier line sets NAME");
+        }
+        if (!variables.has(reference.group(1))) {
+            noteUnexpanded(reference.group(1));
         }
         String found = variables.path(reference.group(1)).asText();
         expandedChars += found.length();
@@ -107,6 +131,12 @@ final class EnvFile {
         }
         value.append(found.isEmpty() ? Objects.requireNonNullElse(reference.group(2), "") : found);
         return reference.end();
+    }
+
+    private void noteUnexpanded(String name) {
+        unexpanded
+                .computeIfAbsent(key, absent -> new LinkedHashSet<>())
+                .add(new EnvReference(key, name, variables.has(name)));
     }
 
     private String quoted() {

@@ -173,6 +173,7 @@ final class YamlFile {
             if (key.getTag().equals(Tag.MERGE)) {
                 merge(object, key, convert(entry.getValueNode(), depth + 1));
             } else if (ownKeys.add(scalars.key(key))) {
+                scalars.warnIfSpringConverts(key);
                 object.set(key.getValue(), convert(entry.getValueNode(), depth + 1));
             } else {
                 throw error(key, "duplicate key " + key.getValue());

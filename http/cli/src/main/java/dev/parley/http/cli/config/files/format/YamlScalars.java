@@ -44,6 +44,25 @@ final class YamlScalars extends SafeConstructor {
         return node.getValue();
     }
 
+    /** Spring converts an unquoted key as it does a value, and names the property after the result. */
+    void warnIfSpringConverts(ScalarNode key) {
+        String typed = key.getValue();
+        if (!TYPED_TAGS.contains(key.getTag()) || key.getTag().equals(Tag.NULL) || typed.length() > NUMBER_CHARS_MAX) {
+            return;
+        }
+        try {
+            Object converted = constructObject(key);
+            if (converted != null && !converted.toString().equals(typed)) {
+                diagnostics.warn(
+                        YamlFile.line(key.getStartMark()),
+                        "the key " + typed + " stays as written, but Spring would read it as " + converted
+                                + "; quote it, or write " + converted);
+            }
+        } catch (NumberFormatException | YAMLException noNumber) {
+            // Spring could not load this file at all.
+        }
+    }
+
     JsonNode convert(ScalarNode node) {
         String typed = key(node);
         if (TEXT_TAGS.contains(node.getTag())) {
