@@ -109,7 +109,7 @@ binding() {
   local boot path status=0
   build_starter
   path=$(class_path RandomFiles client,database "${boots[0]}")
-  "${small_java[@]}" -cp "$path" RandomFiles "$logs/files" "${SEEDS:-48}"
+  "${small_java[@]}" -cp "$path" RandomFiles "$logs/files" "${SEEDS:-96}"
   "$parley" config apply "$logs/files" --profiles prod,extra >"$logs/apply.log" 2>&1
   for boot in "${boots[@]}"; do
     path=$(class_path BoundValues client,database "$boot"):http/spring-boot-starter/target/classes:http/client/target/classes

@@ -30,7 +30,8 @@ public record DeliveryCheck(List<String> problems, List<String> warnings) {
             var variables = new ConfigVariables(config.definitions(), lines);
             clashes.addAll(properties.clashes());
             clashes.addAll(variables.clashes());
-            clashes.addAll(NumberKeys.clashes(lines));
+            // A plan shows only the first warnings, and --strict must see these.
+            clashes.addAll(0, NumberKeys.clashes(lines));
             requirePassable(variables.environment());
             properties.text();
         } catch (UnrepresentableConfig problem) {

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.appconfig.NumberKeys;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
 import dev.parley.http.cli.shared.client.NodeAnswer;
@@ -190,10 +189,6 @@ abstract class FilesCommand extends AskingCommand {
         }
     }
 
-    private void warnOfChange(String warning) {
-        warn(warning);
-    }
-
     /** With {@code --prune} the files are meant to be complete, so a layer without a file is a difference. */
     final boolean lacksLayers() {
         return options.prune && unfilled.stream().anyMatch(UnfilledLayer::isCovered);
@@ -237,7 +232,6 @@ abstract class FilesCommand extends AskingCommand {
             effect = effect.withoutTargets();
         }
         effect.warnings().forEach(this::warn);
-        effect.warnings().stream().filter(NumberKeys::isWarning).forEach(this::warnOfChange);
         if (effect.json().isMissingNode()) {
             // A former release would store a schema as an ordinary value, and check nothing against it.
             if (!plan.schemas().isEmpty()) {

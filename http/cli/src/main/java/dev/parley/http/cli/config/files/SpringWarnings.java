@@ -148,7 +148,7 @@ final class SpringWarnings {
     private static List<String> profilesIn(JsonNode value) {
         return (value.isArray() ? value.valueStream() : Stream.of(value))
                 .filter(element -> !element.isNull())
-                .flatMap(element -> Arrays.stream(element.asText().split(",")))
+                .flatMap(element -> Arrays.stream(element.asText().split(",", -1)))
                 .map(String::strip)
                 .filter(LayerNames::isProfile)
                 .toList();

@@ -2,7 +2,9 @@ package dev.parley.http.cli.shared.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Streams;
 import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.appconfig.NumberKeys;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.plan.PlanWarning;
@@ -39,7 +41,12 @@ public final class StrictOption {
         Stream<JsonNode> ofNode = plan.path("warnings")
                 .valueStream()
                 .filter(warning -> PlanWarning.Type.isDoubt(warning.path("type").asText()));
-        List<String> doubts = Stream.concat(ofNode.map(NodeWarnings::message), ownDoubts.stream())
+        Stream<String> aboutSpring = plan.at("/effect/affected")
+                .valueStream()
+                .flatMap(affected -> affected.path("warnings").valueStream())
+                .map(warning -> NodeWarnings.printable(warning.asText()))
+                .filter(NumberKeys::isWarning);
+        List<String> doubts = Streams.concat(ofNode.map(NodeWarnings::message), aboutSpring, ownDoubts.stream())
                 .distinct()
                 .toList();
         if (!doubts.isEmpty()) {

@@ -3,12 +3,23 @@ package dev.parley.http.cli.config.files;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.parley.http.cli.fixture.CommandRun;
+import dev.parley.http.cli.Main;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.StandardOutput;
+import dev.parley.http.cli.shared.terminal.StreamKind;
+import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.server.TestServer;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -19,9 +30,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The trial {@code apps} checks these warnings against Spring's binder. */
 final class SpringWarningsTest {
     private static TestServer server;
-    private static int services;
 
-    private final String service = "service" + ++services;
+    private final String service = UUID.randomUUID().toString();
+    private final ByteArrayOutputStream errors = new ByteArrayOutputStream();
 
     @TempDir
     Path directory;
@@ -41,11 +52,23 @@ final class SpringWarningsTest {
         Files.writeString(directory.resolve(name), lines.replace(';', '\n'));
     }
 
-    private List<String> apply() {
-        var command = new CommandRun(
-                server.port(), "config apply " + directory + " --profiles prod --app " + service, new byte[0]);
-        command.output();
-        return command.errors()
+    /** Applies the files, and returns the exit code. */
+    private int apply(String... options) {
+        errors.reset();
+        var terminal = Terminal.of(
+                InputStream.nullInputStream(),
+                StreamKind.OTHER,
+                new StandardOutput(OutputStream.nullOutputStream(), StreamKind.OTHER),
+                errors,
+                Map.of("PARLEY_ENDPOINT", "127.0.0.1:" + server.port()));
+        Stream<String> words =
+                Stream.of("config", "apply", directory.toString(), "--profiles", "prod", "--app", service);
+        return Main.run(Stream.concat(words, Stream.of(options)).toList(), terminal);
+    }
+
+    private List<String> warningsOfApply() {
+        assertEquals(ExitCode.OK, apply(), errors::toString);
+        return errors.toString(StandardCharsets.UTF_8)
                 .lines()
                 .filter(line -> line.startsWith("warning: ") && line.matches("(?i).*spring.*"))
                 .toList();
@@ -72,19 +95,23 @@ final class SpringWarningsTest {
     void aFileGetsAWarningOnlyWhereSpringWouldBindSomethingElse(String name, String content, String expected)
             throws IOException {
         write(name, content);
-        List<String> warnings = apply();
+        List<String> warnings = warningsOfApply();
         assertTrue(expected == null ? warnings.isEmpty() : warnings.toString().contains(expected), warnings::toString);
     }
 
     @Test
-    void aStandingWarningIsRepeatedOnlyIfNothingDiffers() throws IOException {
+    void aStandingWarningNeverRefusesAndIsRepeatedOnlyIfNothingDiffers() throws IOException {
         String file = "spring.profiles.include: a;results: {-1: %1$s};routes: [{id: %1$s, headers: {}}]";
         write("application.yml", file.formatted("a"));
-        assertEquals(3, apply().size());
+        assertEquals(ExitCode.FAILED, apply("--strict"), errors::toString);
+        assertEquals(3, warningsOfApply().size());
 
         write("application.yml", file.formatted("b"));
-        assertEquals(List.of(), apply());
-        assertEquals(3, apply().size());
+        assertEquals(List.of(), warningsOfApply());
+        assertEquals(3, warningsOfApply().size());
+        assertEquals(ExitCode.OK, apply("--strict"), errors::toString);
+        write("application.yml", file.formatted("c"));
+        assertEquals(ExitCode.OK, apply("--strict"), errors::toString);
     }
 
     @ParameterizedTest
@@ -99,7 +126,8 @@ final class SpringWarningsTest {
     void twoSpellingsOfANumberGetAWarningIfTheyDisagree(String prod, int expected) throws IOException {
         write("application.yml", "errors: {404: base};groups: {404: [a, b]}");
         write("application-prod.properties", prod);
-        List<String> warnings = apply();
+        assertEquals(expected == 0 ? ExitCode.OK : ExitCode.FAILED, apply("--strict"), errors::toString);
+        List<String> warnings = warningsOfApply();
         assertEquals(expected, warnings.size(), warnings::toString);
     }
 }
