@@ -123,6 +123,7 @@ final class ConsolePlanBrowserTest {
         anEditKeepsTheStoredSpelling();
         aDraftOfSeveralValuesChangesAllSpellings();
         anEditLeavesSimilarKeysAlone();
+        aChangeOfTypeIsShownBeforeItIsPublished();
         aNodeWithoutPlansIsExplained();
     }
 
@@ -200,6 +201,14 @@ final class ConsolePlanBrowserTest {
         commands.run("config set orders/prod/db/pool 7");
         assertSameRelease();
         assertEquals(7, console.get("/v1/config/orders/prod/DB_POOL").asInt());
+    }
+
+    private void aChangeOfTypeIsShownBeforeItIsPublished() {
+        visit("config?path=orders/_base/timeout&tab=edit");
+        page.locator("textarea:not([readonly])").fill("true");
+        click("Publish…");
+        assertThat(dialog()).containsText("orders/_base/timeout from a number to a boolean");
+        confirm("Publish");
     }
 
     private void anEditKeepsTheStoredSpelling() {

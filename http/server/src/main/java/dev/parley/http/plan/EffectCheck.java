@@ -33,10 +33,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Derives the warnings of a change from its effect, for every way to write. One instance checks one change.
  *
- * <p>The check compares what services get before and after the change, but merges only the entries whose names overlap
- * with the changed ones. Most changes give existing names new values of the same types. Such a change overrides nothing new, so the
- * check reads only the changed layer. Any other change is compared together with the layers that it inherits from. For a shared layer those
- * are the layers of all services, of which a write examines a bounded number, and a preview all.
+ * <p>The check compares what services get before and after the change, but merges only the entries whose names overlap with the changed
+ * ones. Most changes give existing names new values of the same types. Such a change overrides nothing new, so the check reads only the
+ * changed layer. Any other change is compared together with the layers that it inherits from. For a shared layer, those are the layers of
+ * all services, of which a write examines a bounded number, and a preview all.
  */
 public final class EffectCheck {
     /** Why the warnings are wanted. */
@@ -54,6 +54,7 @@ public final class EffectCheck {
     /** The numbers of layers that a check may list, and may read in addition to those of the changed services. */
     private static final int LAYERS_PER_WRITE = 64;
 
+    /** For a new element of a list, or new text that spells a boolean, which often conflict with what services have. */
     private static final int LAYERS_PER_DOUBTFUL_WRITE = 1_000;
     private static final int LAYERS_PER_PREVIEW = 100_000;
 
@@ -217,8 +218,7 @@ public final class EffectCheck {
                     .forEach(profiles -> compare(application, profiles));
             return;
         }
-        // A base layer affects stronger layers only through its indexes, which decide whether theirs are a list or a
-        // map.
+        // A base layer affects stronger layers only through its indexes, which can turn their lists into maps.
         if (own.isEmpty() && !changesElements) {
             return;
         }
@@ -244,7 +244,7 @@ public final class EffectCheck {
                 own.isEmpty() ? stored.list(LayerNames.SHARED + "/", layersMax).prefixes() : List.of();
         for (String prefix : layers) {
             String application = LayerNames.applicationOf(prefix);
-            if (stored.isExhausted()) {
+            if (stored.isExhausted() || mergedBytesLeft <= 0) {
                 stored.note(Gap.LIMIT);
                 return;
             } else if (!own.isEmpty()) {
