@@ -26,6 +26,7 @@ import dev.parley.store.view.Processes;
 import dev.parley.store.view.Processes.Placement;
 import dev.parley.store.view.Processes.Process;
 import dev.parley.store.view.Processes.Stage;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -260,6 +261,7 @@ final class ProcessHandlerTest {
         place("w", StateScript.NODE);
         report("w", only("w").token(), new Report.Released(Optional.of(Bytes.utf8("state"))));
         byte[] cell = script.map.cell(SystemKeys.handedOver("w")).orElseThrow().toArray();
+        assertEquals("66db68df" + "7374617465", HexFormat.of().formatHex(cell), "the released bytes");
         cell[cell.length - 1] ^= 1;
         script.map.putCell(SystemKeys.handedOver("w"), Bytes.wrap(cell));
 
