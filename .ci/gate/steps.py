@@ -71,7 +71,7 @@ def table(repetitions: bool) -> list[Step]:
              "nice -n 19 .ci/trials/kubelet/cluster install && nice -n 19 .ci/trials/kubelet/try --prepare", needs=("base-image",)),
         Step("lint", ALWAYS, "build", "lint", 60, "nice -n 19 .ci/lint/run", needs=("maven",)),
 
-        Step("released-jar", ON_DEMAND, "build", "maven", 15, ".ci/build-release 157ce3aa", needs=("maven",)),
+        Step("released-jar", ON_DEMAND, "build", "maven", 15, ".ci/build-release 7f7f2fdb", needs=("maven",)),
         # The step program then finds the images' program, and does not train the JVM again.
         Step("images", ON_DEMAND, "build", "maven", 15,
              f".mvn/build/checkout program && {IMAGES_LOCK} sh -c 'docker/build --jar http/target/parley.jar --load 3s && docker/extract'",
@@ -121,7 +121,7 @@ def table(repetitions: bool) -> list[Step]:
         Step("patroni", WITH_ALL, "alone", "a", 25, f"{SHORT_LIVED} {PROGRAM} .ci/trials/clients/try login", needs=("program",)),
         Step("old-libraries", WITH_ALL, "alone", "a", 20, f"{LIBRARIES} --all --release d8884408", needs=("program",)),
         Step("old-programs", WITH_ALL, "alone", "a", 30,
-             f"{SHORT_LIVED} for old in d8884408 1ddae56f 157ce3aa; do "
+             f"{SHORT_LIVED} for old in d8884408 1ddae56f 157ce3aa 7f7f2fdb; do "
              f"{PROGRAM} .ci/trials/libraries/try-released-programs $old || exit; done",
              needs=("program",)),
         Step("etcd-tests", WITH_ALL, "alone", "a", 90, f"{PROGRAM} .ci/trials/etcd-tests/try", needs=("program",)),

@@ -24,7 +24,11 @@ import org.junit.jupiter.params.provider.FieldSource;
 class ReleasedCommandLineTest {
     private static final Path RECORDINGS = Path.of("src/test/resources/released");
     private static final List<Path> FOLDERS = List.of(
-            RECORDINGS, RECORDINGS.resolve("d8884408"), RECORDINGS.resolve("1ddae56f"), RECORDINGS.resolve("157ce3aa"));
+            RECORDINGS,
+            RECORDINGS.resolve("d8884408"),
+            RECORDINGS.resolve("1ddae56f"),
+            RECORDINGS.resolve("157ce3aa"),
+            RECORDINGS.resolve("7f7f2fdb"));
     private static final Path SYSTEM_TESTS = Path.of("../http/system-tests");
     private static final String COMMANDS = "command-line.txt";
     private static final String TRANSCRIPT = "transcript.txt";

@@ -65,6 +65,12 @@ class ProcessUpgradeTest {
     Path directory;
 
     @Test
+    void processesOfVersion14KeepWorkingWithTheirPermissions() throws IOException {
+        upgrade(builtJar("7f7f2fdb"), 21, true);
+    }
+
+    @Test
+    @Tag("exhaustive")
     void processesOfVersion13KeepWorkingWithTheirPermissions() throws IOException {
         upgrade(builtJar("157ce3aa"), 19, true);
     }

@@ -13,7 +13,7 @@ import java.util.Optional;
 final class Recordings {
     /** Oldest first. */
     static final List<String> RELEASES =
-            List.of("e7c9db6", "7c754ca1", "cdb01ceb", "d2b292a0", "d8884408", "1ddae56f", "157ce3aa");
+            List.of("e7c9db6", "7c754ca1", "cdb01ceb", "d2b292a0", "d8884408", "1ddae56f", "157ce3aa", "7f7f2fdb");
 
     static final Path FOLDER = Path.of("src/test/resources/released");
     static final Corrections CORRECTIONS = Corrections.read(FOLDER.resolve("corrections.txt"));

@@ -11,15 +11,18 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The machine that takes the backups is often upgraded long after the cluster. */
 @Tag("extended")
 final class ReleasedBackupCommandTest {
-    @Test
-    void theLastReleaseBacksUpTodaysClusterWithItsChat(@TempDir Path directory) throws IOException {
-        String released = ReleasedDataFixture.of(Recordings.RELEASES.getLast()).classPath();
+    @ParameterizedTest
+    @MethodSource("dev.parley.released.ReleasedDataFixture#recent")
+    void aReleaseBacksUpTodaysClusterWithItsChat(ReleasedDataFixture release, @TempDir Path directory)
+            throws IOException {
+        String released = release.classPath();
         Path backup = directory.resolve("backup");
         try (var cluster = TestCluster.withRoomFor(1, directory);
                 var client = new KvClient()) {

@@ -1,5 +1,7 @@
 package dev.parley.released;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -85,6 +87,18 @@ final class ReleasedDataAnswers {
             throw new AssertionError(where + " answers otherwise than the released build did, " + differences.size()
                     + " differences:\n"
                     + differences.stream().limit(DIFFERENCES_SHOWN).collect(Collectors.joining("\n")));
+        }
+    }
+
+    /** A reader that has read a whole chat room from the release gets no message again, and no gap. */
+    void assertChatReadersResume(ReleasedDataClient node) {
+        for (JsonNode exchange : exchanges) {
+            if (exchange.path("request").asText().matches("GET /v1/chat/rooms/\\w+/messages")) {
+                JsonNode read = exchange.path("answer");
+                JsonNode rest = node.get("/v1/chat/rooms/" + read.path("room").asText() + "/messages?after="
+                        + read.path("position").asText());
+                assertTrue(rest.path("messages").isEmpty() && !rest.has("gap"), () -> rest + " after " + read);
+            }
         }
     }
 

@@ -11,19 +11,28 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** With the format level held, all nodes go from the newest release to today's build, take writes of every kind, and go back. */
+/** With the format level held, all nodes go from a recent release to today's build, take writes of every kind, and go back. */
 @Tag("extended")
+@ParameterizedClass
+@MethodSource("dev.parley.released.ReleasedDataFixture#recent")
 final class ReleasedDataDowngradeTest {
     private static final String SERVICE = "upgraded";
     private static final String ROLLED_OUT = SERVICE + "/prod/pool";
 
-    private final ReleasedDataFixture release = ReleasedDataFixture.of(Recordings.RELEASES.getLast());
-    private final String released = release.classPath();
+    private final ReleasedDataFixture release;
+    private final String released;
     private final String today = ReleasedDataNode.today();
 
     @TempDir
     Path directory;
+
+    ReleasedDataDowngradeTest(ReleasedDataFixture release) {
+        this.release = release;
+        released = release.classPath();
+    }
 
     @Test
     void anUpgradeIsRevertedWithoutLoss() throws IOException {

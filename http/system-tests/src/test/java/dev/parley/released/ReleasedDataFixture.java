@@ -1,6 +1,7 @@
 package dev.parley.released;
 
 import dev.parley.fixture.TestProgram;
+import dev.parley.store.Tier;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,6 +24,18 @@ import org.junit.jupiter.api.Named;
 record ReleasedDataFixture(Path folder) {
     static Stream<Named<ReleasedDataFixture>> all() {
         return Recordings.RELEASES.stream().map(release -> Named.of(release, of(release)));
+    }
+
+    /**
+     * The newest release. Exhaustive runs add version 1.3, which was the last one without serializable changes and with the former formats
+     * of the chat.
+     */
+    static Stream<Named<ReleasedDataFixture>> recent() {
+        return all().filter(release -> release.getPayload().isRecent());
+    }
+
+    boolean isRecent() {
+        return folder.endsWith(Recordings.RELEASES.getLast()) || Tier.isExhaustive() && folder.endsWith("157ce3aa");
     }
 
     static ReleasedDataFixture of(String release) {

@@ -80,7 +80,7 @@ final class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"cdb01ceb", "d2b292a0", "d8884408", "1ddae56f", "157ce3aa"})
+    @ValueSource(strings = {"cdb01ceb", "d2b292a0", "d8884408", "1ddae56f", "157ce3aa", "7f7f2fdb"})
     void aContinuousBackupIsRestoredWithItsLogEntries(String name) {
         ReleasedDataFixture release = ReleasedDataFixture.of(name);
         Path data = directory.resolve("data");
@@ -95,7 +95,7 @@ final class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"7c754ca1", "cdb01ceb", "d2b292a0", "d8884408", "1ddae56f", "157ce3aa"})
+    @ValueSource(strings = {"7c754ca1", "cdb01ceb", "d2b292a0", "d8884408", "1ddae56f", "157ce3aa", "7f7f2fdb"})
     void anEncryptedBackupIsRestored(String release) {
         Path folder = ReleasedDataFixture.of(release).folder();
         try (ReleasedDataNode restore = parley(
@@ -117,6 +117,7 @@ final class ReleasedDataTest {
 
     private static void isAllThere(ReleasedDataAnswers answers, ReleasedDataClient node) {
         answers.assertSame(node, "a node of today's build");
+        answers.assertChatReadersResume(node);
         answers.awaitProcess(node);
         goesOn(node);
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Three nodes of a released build are replaced by today's, one after the other, while clients write and read. Until the last
- * one is replaced, a node can be put back to the released build. The upgrade from the newest release also runs under parallel changes of
+ * one is replaced, a node can be put back to the released build. The upgrade from a recent release also runs under parallel changes of
  * the configuration, which that release's clients watch.
  */
 @Tag("extended")
@@ -147,7 +147,7 @@ final class ReleasedDataUpgradeTest {
             // The restore has ended the roll-outs of the fixture.
             ReleasedDataRollout.start(client(1), ROLLED_OUT, "50");
         }
-        if (release.folder().endsWith(Recordings.RELEASES.getLast())) {
+        if (release.isRecent()) {
             changes = Optional.of(new ReleasedDataChanges(cluster.clients()));
             watchers = changes.map(
                     running -> new ReleasedDataWatchers(directory, cluster, released, running.firstRevision()));
