@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import dev.parley.store.chat.Messages;
+import dev.parley.store.chat.Coverage;
 import dev.parley.store.chat.RoomState;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.CommandCodec;
@@ -39,6 +39,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -105,6 +106,8 @@ final class StoredRecordsTest {
             // Not stored
             "access.PermissionText",
             "rollout.Audience");
+
+    private static final Set<Class<?>> FILLED_CLASSES = Set.of(Coverage.class, Optional.class, StateMap.class);
 
     private final Map<String, Encoding> kinds = new TreeMap<>();
 
@@ -269,7 +272,7 @@ final class StoredRecordsTest {
         return written.isEmpty() ? "nothing" : String.join(" ", written);
     }
 
-    /** A mutable class gets samples in its fields. Its collaborators stay null, except for the map. */
+    /** A mutable class gets the map, and samples in its data fields. Its helpers stay as they are. */
     private static Object receiver(Class<?> type, RecordSamples samples, StateMap map)
             throws ReflectiveOperationException {
         if (type.isRecord() || type.isEnum()) {
@@ -279,7 +282,9 @@ final class StoredRecordsTest {
                 ? new RoomState(null)
                 : ConfigArchive.open(new TreeStateMap(), ConfigArchive.Retention.AGREED, 0);
         for (Field field : type.getDeclaredFields()) {
-            if (!Modifier.isStatic(field.getModifiers()) && field.getType() != Messages.class) {
+            Class<?> held = field.getType();
+            boolean isFilled = held.isPrimitive() || held.isRecord() || FILLED_CLASSES.contains(held);
+            if (isFilled && !Modifier.isStatic(field.getModifiers())) {
                 field.setAccessible(true);
                 field.set(
                         receiver,
