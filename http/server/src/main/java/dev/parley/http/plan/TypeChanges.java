@@ -9,6 +9,7 @@ import dev.parley.store.data.Bytes;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,7 @@ final class TypeChanges {
         for (String name : Sets.union(before.keySet(), after.keySet())) {
             Bytes former = before.get(name);
             Bytes present = after.get(name);
-            if (former != null && former.equals(present)) {
+            if (Objects.equals(former, present)) {
                 continue;
             }
             ValueType from = former != null ? ValueType.of(former) : shapeOf(name, formerNames, newNames);
