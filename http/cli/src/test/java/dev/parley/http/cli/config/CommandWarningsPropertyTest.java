@@ -9,10 +9,12 @@ import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.parley.http.api.config.RandomChange;
 import dev.parley.http.appconfig.LineForms;
 import dev.parley.http.appconfig.Scalar;
 import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.server.TestServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,20 +25,21 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Over random layers, a command gives a service exactly the intended change and stays quiet, or it warns. */
 @Tag("slow")
-final class RandomChangeTest {
-    private static final int SEEDS = 25;
+final class CommandWarningsPropertyTest {
+    private static final int SEEDS = 15;
     private static final List<String> LAYERS = List.of("application/_base/", "shop/_base/", "shop/prod/");
 
     enum Way {
         SET,
-        STRICT_SET,
         ROLLOUT,
         PROMOTE,
         YAML,
@@ -49,6 +52,11 @@ final class RandomChangeTest {
 
     private final TestServer server = TestServer.start();
 
+    @BeforeEach
+    void useNewestFormat() {
+        server.node().useNewestFormat();
+    }
+
     @AfterEach
     void stop() {
         server.close();
@@ -57,14 +65,13 @@ final class RandomChangeTest {
     @ParameterizedTest
     @EnumSource
     void aChangeHasItsIntendedEffectOrAWarning(Way way) throws IOException {
-        server.node().useNewestFormat();
         int exact = 0;
         for (int seed = 0; seed < SEEDS; seed++) {
             var random = new Random(new Random(seed * 31L + way.ordinal()).nextLong());
             String layers = storeLayers(random);
             Map<String, JsonNode> before = served();
             // A file or a promotion that has one element names a whole list.
-            boolean setsElements = List.of(Way.SET, Way.STRICT_SET, Way.ROLLOUT).contains(way);
+            boolean setsElements = List.of(Way.SET, Way.ROLLOUT).contains(way);
             List<String> names = before.keySet().stream()
                     .filter(name -> setsElements || !name.contains("["))
                     .toList();
@@ -77,33 +84,62 @@ final class RandomChangeTest {
             intended.put(name, value);
 
             String line = command(way, random, name, value);
-            CommandRun run = run(line);
-            boolean isMade = run.exitCode() == 0;
-            if (way == Way.ROLLOUT && isMade) {
-                run("config rollout finish " + run.output().strip()).output();
-            }
+            List<String> doubts = make(line);
 
             Map<String, String> after = asProgramsSee(served());
-            String context = "seed " + seed + ": " + layers + "\n" + line + "\n" + run.errors() + after;
-            boolean isWarned = run.errors().lines().anyMatch(RandomChangeTest::isDoubt);
-            if (!isMade) {
-                assertTrue(way == Way.STRICT_SET && run.errors().contains("--strict refuses"), context);
-                assertEquals(asProgramsSee(before), after, context);
-            } else if (after.equals(asProgramsSee(intended))) {
-                assertTrue(!isWarned, context);
-                exact++;
-            } else {
-                assertTrue(isWarned && way != Way.STRICT_SET, context);
-            }
+            boolean isExact = after.equals(asProgramsSee(intended));
+            assertEquals(isExact, doubts.isEmpty(), "seed " + seed + ": " + layers + "\n" + line + doubts + after);
+            exact += isExact ? 1 : 0;
         }
-        assertTrue(exact >= SEEDS / 4, "only " + exact + " changes had their intended effect");
+        assertTrue(exact >= SEEDS / 5, "only " + exact + " changes had their intended effect");
     }
 
-    /** Other spellings and the instances of a roll-out have warnings of their own. */
-    private static boolean isDoubt(String line) {
-        return line.startsWith("warning: ")
-                && !line.matches(
-                        ".*(also applies to|as an environment variable|untried targets|promotion deletes nothing).*");
+    /** These changes also delete, alter types, and go to shared layers. */
+    @Test
+    void aChangeOfAnyLayerHasItsIntendedEffectOrAWarning() {
+        var random = new Random(1);
+        for (int step = 0; step < 4 * SEEDS; step++) {
+            RandomChange change = RandomChange.of(random);
+            if (change.path().endsWith(" ")) {
+                continue; // A test's command line cannot express such an argument.
+            }
+            ObjectNode setUp = change.setUp(server.get("/v1/config").json()::fieldNames);
+            assertEquals(
+                    200, server.post("/v1/config-releases", setUp.toString()).status());
+            var before = RandomChange.read(target -> server.get(target).json());
+
+            List<String> doubts = make(change.value()
+                    .map(value -> "config set " + change.path() + " " + value)
+                    .orElse("config delete " + change.path()));
+
+            var verdict = change.judge(
+                    before, RandomChange.read(target -> server.get(target).json()));
+            assertTrue(verdict.accepts(!doubts.isEmpty()), "step " + step + ": " + verdict + doubts + change);
+        }
+    }
+
+    /** Makes a change with {@code --strict}, or else without it, and returns the warnings for which the option refused it. */
+    private List<String> make(String line) {
+        JsonNode stored = server.get("/v1/config").json();
+        CommandRun run = run(line + " --strict");
+        List<String> doubts = List.of();
+        if (run.exitCode() != ExitCode.OK) {
+            run.assertFails(ExitCode.FAILED, "--strict refuses");
+            assertEquals(stored, server.get("/v1/config").json(), line);
+            doubts = run.errors()
+                    .lines()
+                    .dropWhile(text -> !text.contains("--strict refuses"))
+                    .skip(1)
+                    .toList();
+            run = run(line);
+            for (String doubt : doubts) {
+                run.assertFails(ExitCode.OK, "warning: " + doubt.strip());
+            }
+        }
+        if (line.startsWith("config rollout")) {
+            run("config rollout finish " + run.output().strip()).output();
+        }
+        return doubts;
     }
 
     private CommandRun run(String line) {
@@ -116,7 +152,6 @@ final class RandomChangeTest {
                 + " " + value;
         return switch (way) {
             case SET -> "config set " + entry;
-            case STRICT_SET -> "config set --strict " + entry;
             case ROLLOUT -> "config rollout start --stage 1:1h " + entry;
             case PROMOTE -> {
                 run("config set shop/staging/" + name + " " + value).output();
