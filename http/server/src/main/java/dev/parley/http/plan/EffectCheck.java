@@ -56,6 +56,7 @@ public final class EffectCheck {
 
     /** For a new element of a list, or new text that spells a boolean, which often conflict with what services have. */
     private static final int LAYERS_PER_DOUBTFUL_WRITE = 1_000;
+
     private static final int LAYERS_PER_PREVIEW = 100_000;
 
     /** The layer itself, the three layers that it inherits from, the schema, and listings. */
