@@ -33,7 +33,7 @@ public final class AuditCheck {
 
     /** The files in a directory, oldest first. */
     public static List<Path> files(Path directory) throws IOException {
-        return AuditFiles.in(directory);
+        return AuditDirectory.files(directory);
     }
 
     /** Whose log a file is; empty when no line says so. */
@@ -83,7 +83,7 @@ public final class AuditCheck {
     private static Optional<String> missingBefore(List<CheckedFile> files, List<Told> told) {
         CheckedFile first = files.getFirst();
         if (first.after().isPresent()) {
-            return files.size() < AuditFiles.COUNT_MAX
+            return files.size() < AuditDirectory.COUNT_MAX
                     ? Optional.of(first.name() + ": the previous file is missing")
                     : Optional.empty();
         }

@@ -1,5 +1,8 @@
 package dev.parley.http.audit;
 
+import static dev.parley.http.audit.AuditDirectory.COUNT_MAX;
+import static dev.parley.http.audit.AuditDirectory.CURRENT;
+
 import dev.parley.store.disk.DiskCalls;
 import dev.parley.store.disk.DiskMonitor;
 import dev.parley.store.merkle.Frontier;
@@ -23,8 +26,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,16 +35,12 @@ import org.slf4j.LoggerFactory;
  * begins with what the one before it held, so that the ledger needs to know the newest only. Any thread.
  */
 final class AuditFiles implements AutoCloseable {
-    static final int COUNT_MAX = 10;
     static final long BYTES_MAX = 64 << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(AuditFiles.class);
 
     /** A file that cannot be renamed grows to twice its size, during which the renaming is tried this many times. */
     private static final int RENAME_ATTEMPTS = 16;
-
-    private static final String CURRENT = "audit.log";
-    private static final Pattern FULL = Pattern.compile("audit-\\d{6}\\.log");
 
     private final Mutex lock = new Mutex();
     private final Path directory;
@@ -103,25 +100,6 @@ final class AuditFiles implements AutoCloseable {
         this.epochMillis = epochMillis;
     }
 
-    /** The files of a directory, oldest first. */
-    static List<Path> in(Path directory) throws IOException {
-        List<Path> files = new ArrayList<>(full(directory));
-        Path current = directory.resolve(CURRENT);
-        if (Files.exists(current)) {
-            files.add(current);
-        }
-        return files;
-    }
-
-    private static List<Path> full(Path directory) throws IOException {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(
-                            file -> FULL.matcher(file.getFileName().toString()).matches())
-                    .sorted()
-                    .toList();
-        }
-    }
-
     String node() {
         return node;
     }
@@ -160,7 +138,7 @@ final class AuditFiles implements AutoCloseable {
                 putAside(file); // somebody changed it; what is left belongs to the evidence
             }
         }
-        List<Path> full = full(directory);
+        List<Path> full = AuditDirectory.fullFiles(directory);
         return begin(
                 full.isEmpty()
                         ? Optional.empty()
@@ -255,7 +233,7 @@ final class AuditFiles implements AutoCloseable {
 
     private void deleteOldest() {
         try {
-            List<Path> all = in(directory);
+            List<Path> all = AuditDirectory.files(directory);
             for (Path old : all.subList(0, Math.max(0, all.size() - COUNT_MAX))) {
                 Files.delete(old);
             }
@@ -275,7 +253,7 @@ final class AuditFiles implements AutoCloseable {
         if (!file.endsWith(CURRENT)) {
             return Integer.parseInt(file.getFileName().toString().replaceAll("\\D", ""));
         }
-        List<Path> full = full(directory);
+        List<Path> full = AuditDirectory.fullFiles(directory);
         return full.isEmpty() ? 1 : numberOf(full.getLast()) + 1;
     }
 
@@ -292,7 +270,7 @@ final class AuditFiles implements AutoCloseable {
             if (Files.notExists(directory)) {
                 return Optional.empty();
             }
-            for (Path file : in(directory).reversed()) {
+            for (Path file : AuditDirectory.files(directory).reversed()) {
                 int number = numberOf(file);
                 long end = number == cursor.file() ? Math.min(cursor.offset(), Files.size(file)) : Files.size(file);
                 if (number <= cursor.file() && end > 0) {

@@ -82,7 +82,7 @@ final class AuditCheckTest {
             Files.delete(obstacle);
             append(files, 31, 31);
         }
-        assertEquals(AuditFiles.COUNT_MAX, AuditFiles.in(directory).size());
+        assertEquals(AuditDirectory.COUNT_MAX, AuditDirectory.files(directory).size());
     }
 
     @Test
@@ -226,7 +226,9 @@ final class AuditCheckTest {
     @Test
     void fullFilesAreProvenByTheNewestAndOnlyTheOldestMayGo() throws IOException {
         try (AuditFiles files = files(600)) {
-            for (int i = 10; files.sync().isEmpty() || AuditFiles.in(directory).size() < AuditFiles.COUNT_MAX; i++) {
+            for (int i = 10;
+                    files.sync().isEmpty() || AuditDirectory.files(directory).size() < AuditDirectory.COUNT_MAX;
+                    i++) {
                 append(files, i, i);
             }
             told.clear(); // the newest root stands for all files
@@ -240,7 +242,7 @@ final class AuditCheckTest {
             told.add(new Told(files.sync().orElseThrow(), TOLD_LAST));
         }
         List<Path> all = AuditCheck.files(directory);
-        assertEquals(AuditFiles.COUNT_MAX, all.size());
+        assertEquals(AuditDirectory.COUNT_MAX, all.size());
         assertEquals(List.of(), check().findings());
 
         Files.delete(all.get(4));
