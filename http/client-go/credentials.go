@@ -13,7 +13,7 @@ import (
 
 const maxAccessFileBytes = 64 << 10
 
-// accessLine matches the header that "parley app new" writes, or a bare JWT.
+// accessLine matches the header that "parley service new" writes, or a bare JWT.
 var accessLine = regexp.MustCompile(`^(?:Authorization: Bearer +([!-~]+)|(e[wy][\w-]*\.[\w-]*\.[\w-]*))$`)
 
 // authorization returns the current value of the Authorization header, which is empty without an access file.

@@ -17,7 +17,7 @@ type Settings struct {
 	// Endpoints are the URLs of the nodes. An address without a scheme means http. The default is 127.0.0.1:7070.
 	Endpoints []string
 
-	// AccessFile holds the token that "parley app new" writes, or a JWT. It is read for each request.
+	// AccessFile holds the token that "parley service new" writes, or a JWT. It is read for each request.
 	AccessFile string
 
 	// CAFile holds the certificate authorities to trust in place of the system's. Like the client's certificate, it

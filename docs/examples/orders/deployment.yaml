@@ -57,7 +57,7 @@ spec:
             - /opt/parley/parley
             - run
             - orders
-            - --profile=prod
+            - --env=prod
             - --ready=http://127.0.0.1:8080/health
             - --max-restarting=1
             - --settle=2s

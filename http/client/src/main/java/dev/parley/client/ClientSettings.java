@@ -155,7 +155,7 @@ public final class ClientSettings {
         return new ClientSettings(endpoints, changed, name, labels, timeout, lockTtl, cache);
     }
 
-    /** With the token in this file, which {@code parley app new} writes, or a bare JWT. It is read for each request, so it can be replaced. */
+    /** With the token in this file, which {@code parley service new} writes, or a bare JWT. It is read for each request, so it can be replaced. */
     public ClientSettings withAccessFile(Path file) {
         return with(new Files(Optional.of(file), files.tls()));
     }

@@ -74,7 +74,7 @@ public final class PermissionText {
         String[] parts = start.split("/", -1);
         if (parts.length > 1 && parts[0].equals("*") && Permission.allowsProfile(permission.kind(), parts[1])) {
             var intended = new Permission(permission.verb(), permission.kind(), KeyRange.ALL, Optional.of(parts[1]));
-            warning += " For the profile " + parts[1] + " of every application, use '" + intended + "'.";
+            warning += " For the environment " + parts[1] + " of every service, use '" + intended + "'.";
         }
         return Optional.of(warning);
     }

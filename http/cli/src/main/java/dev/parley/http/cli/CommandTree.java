@@ -41,6 +41,7 @@ import dev.parley.http.cli.run.RunProgramCommand;
 import dev.parley.http.cli.shared.client.CommentOption;
 import dev.parley.http.cli.shared.output.OutputForm;
 import dev.parley.http.cli.shared.output.PrintingCommand;
+import dev.parley.http.cli.shared.terminal.Aliases;
 import dev.parley.http.cli.shared.terminal.BaseCommand;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
@@ -91,7 +92,7 @@ public final class CommandTree {
         this.terminal = terminal;
         root = new CommandLine(new Root());
         Map<String, Supplier<Object>> commands = commands(terminal);
-        String chosen = words.isEmpty() ? "" : words.getFirst();
+        String chosen = words.isEmpty() ? "" : Aliases.resolve(Aliases.Kind.COMMAND, words.getFirst());
         boolean needsAll = chosen.equals("completion") || !commands.containsKey(chosen);
         List<String> rest = needsAll ? List.of() : words.subList(1, words.size());
         commands.forEach((name, command) -> {
@@ -145,7 +146,7 @@ public final class CommandTree {
         all.put("logout", () -> new LogoutCommand());
         all.put("access", () -> AccessCommands.access());
         all.put("admin", () -> new UserCommands.Admin());
-        all.put("app", () -> AppCommands.line());
+        all.put("service", () -> AppCommands.line());
         all.put("role", () -> UserCommands.role());
         all.put("user", () -> UserCommands.user());
         all.put("issuer", () -> IssuerCommands.issuer());
@@ -335,7 +336,8 @@ public final class CommandTree {
     }
 
     private static String firstLine(Exception failure) {
-        return String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
+        return Aliases.resolveIn(
+                String.valueOf(failure.getMessage()).lines().findFirst().orElse(""));
     }
 
     /** Without a command: says which there are. */

@@ -44,7 +44,7 @@ final class CommandTreeTest {
         config rollout               | missing subcommand; expected start, list, show, watch, pause, continue, finish or abort
         config rollout start a 1 --stage 5% | --stage must have the form instances:duration, such as 1:10m, 5%:10m or zone=a:30m, but was 5%
         config set a 1 --untried a   | --rejected, --silent, --healthy and --untried require --stage
-        config get                   | give the path of an entry, or use --as or --app to print several entries
+        config get                   | give the path of an entry, or use --as or --service to print several entries
         bench --clinets 3            | unknown flag --clinets; did you mean --clients?
         bench --clinets=3            | unknown flag --clinets; did you mean --clients?
         node --prot 7071             | unknown flag --prot; did you mean --port?

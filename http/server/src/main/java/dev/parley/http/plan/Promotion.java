@@ -123,7 +123,7 @@ public final class Promotion {
                     PlanRefusal.Reason.UNKNOWN_NAME,
                     "The layer " + sourceLayer + " has no value or section named " + nameOrPath + "."
                             + (isOnlyInTarget
-                                    ? " The profile " + profileOf(targetLayer)
+                                    ? " The environment " + profileOf(targetLayer)
                                             + " still has it, and a promotion deletes nothing."
                                     : ""));
         }

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A role that {@code parley app new} creates. Does no I/O.
+ * A role that {@code parley service new} creates. Does no I/O.
  *
  * <p>Keys and configuration are separated by a slash, which no application has in its name. The names of locks, processes and the other
  * kinds are separated by a dash, so {@code orders-*} includes the names of an application {@code orders-api}. Such names belong to the
@@ -146,7 +146,7 @@ public record ApplicationRole(String name, List<Permission> permissions) {
         return permissions.stream().map(Permission::toString).toList();
     }
 
-    /** Empty if the role was not created by {@code parley app new}, or was changed beyond recognition. */
+    /** Empty if the role was not created by {@code parley service new}, or was changed beyond recognition. */
     public Optional<String> application() {
         boolean writesOwnKeys = permissions.contains(new Permission(Verb.WRITE, AccessKind.KEY, prefix(user() + "/")));
         // The user of one environment can have keys under its own name too, but no configuration.

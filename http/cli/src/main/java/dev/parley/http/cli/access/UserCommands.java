@@ -83,7 +83,7 @@ public final class UserCommands {
                 paramLabel = "<permission>",
                 description = "The permissions to grant, each in quotes. A permission consists of a verb"
                         + " (read, write or manage), a resource kind and a name pattern, such as 'write"
-                        + " key orders/*'. To cover one profile of every application, use 'write"
+                        + " key orders/*'. To cover one environment of every service, use 'write"
                         + " config@staging *'.")
         List<String> permissions = List.of();
 

@@ -6,12 +6,12 @@ import dev.parley.http.cli.shared.client.Endpoint;
 import java.util.List;
 import picocli.CommandLine.Command;
 
-/** {@code parley app delete}. */
+/** {@code parley service delete}. */
 @Command(
         name = "delete",
         aliases = {"del", "rm", "remove"},
         description =
-                "Deletes an application's configuration, schemas, users and roles. Its keys, locks and history are kept. Prints the revision of the release.")
+                "Deletes a service's configuration, schemas, users and roles. Its keys, locks and history are kept. Prints the revision of the release.")
 final class DeleteAppCommand extends WholeAppCommand {
     @Override
     public void run() {

@@ -22,16 +22,16 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code parley app new}: a role, a user and a token for an application. */
+/** {@code parley service new}: a role, a user and a token for an application. */
 @Command(
         name = "new",
-        description = "Creates a user and a role for an application. The user may access the keys and configuration"
+        description = "Creates a user and a role for a service. The user may access the keys and configuration"
                 + " with the prefix <name>/, and the locks, processes and other resources named <name> or"
-                + " <name>-*. With --profile, the user may only read the application's configuration and secrets"
-                + " for that profile, and is named <name>.<profile>. Either user may use parley run"
+                + " <name>-*. With --env, the user may only read the service's configuration and secrets"
+                + " for that environment, and is named <name>.<environment>. Either user may use parley run"
                 + " --max-restarting.")
 public final class NewAppCommand extends AccessCommands.Asking {
-    @Parameters(paramLabel = "<name>", description = "The name of the application.")
+    @Parameters(paramLabel = "<name>", description = "The name of the service.")
     String name = "";
 
     @Option(
@@ -47,9 +47,9 @@ public final class NewAppCommand extends AccessCommands.Asking {
             paramLabel = "<name>",
             split = ",",
             description = "Also let the user run the singletons and jobs named <name> or <name>-*, write the keys below"
-                    + " <name>/, register as the service <name>, and find all services. With --profile, the user may"
-                    + " also change the application's configuration for that profile. Usually <name> is that of the"
-                    + " application; environments that share a cluster need different names.")
+                    + " <name>/, register for discovery as <name>, and find all registered services. With --env, the user may"
+                    + " also change the service's configuration for that environment. Usually <name> is that of the"
+                    + " service; environments that share a cluster need different names.")
     List<String> coordinated = new ArrayList<>();
 
     @Mixin
@@ -110,16 +110,16 @@ public final class NewAppCommand extends AccessCommands.Asking {
 
     private ApplicationRole wantedRole() {
         List<String> active = profiles.profiles();
-        boolean onlyReads = hasOption("--profile");
+        boolean onlyReads = hasOption("--env");
         if (!LayerNames.isApplication(name)
                 || onlyReads && (active.isEmpty() || !active.stream().allMatch(LayerNames::isProfile))) {
             throw new CommandFailure(
-                    ExitCode.USAGE, "the names of an application and its profiles must be " + LayerNames.RULE);
+                    ExitCode.USAGE, "the names of a service and its environments must be " + LayerNames.RULE);
         }
         if (!onlyReads && name.equals(LayerNames.SHARED)) {
             throw new CommandFailure(
                     ExitCode.USAGE,
-                    "every application inherits the configuration below " + name + "/; choose another name");
+                    "every service inherits the configuration below " + name + "/; choose another name");
         }
         ApplicationRole role = onlyReads ? ApplicationRole.reader(name, active) : ApplicationRole.writer(name);
         if (!hasOption("--coordinate")) {
@@ -141,7 +141,7 @@ public final class NewAppCommand extends AccessCommands.Asking {
                     && other.application().filter(owner -> !owner.equals(name)).isPresent()) {
                 throw new CommandFailure(
                         ExitCode.FAILED,
-                        "the role " + role.name() + " belongs to the application "
+                        "the role " + role.name() + " belongs to the service "
                                 + other.application().orElseThrow() + "; choose another name");
             }
         }

@@ -12,11 +12,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code parley app rename}. */
+/** {@code parley service rename}. */
 @Command(
         name = "rename",
         description =
-                "Moves an application's configuration, secrets, schemas and roles to a new name. Users keep their names and tokens, and keys and locks are not renamed. Prints the revision of the release.")
+                "Moves a service's configuration, secrets, schemas and roles to a new name. Users keep their names and tokens, and keys and locks are not renamed. Prints the revision of the release.")
 final class RenameAppCommand extends WholeAppCommand {
     @Parameters(index = "1", paramLabel = "<new-name>", description = "A name that has no configuration yet.")
     String newName = "";
@@ -24,7 +24,7 @@ final class RenameAppCommand extends WholeAppCommand {
     @Option(
             names = "--keep",
             description =
-                    "Keep the old application too, so that instances can switch one by one. Remove it later with parley app delete.")
+                    "Keep the old service too, so that instances can switch one by one. Remove it later with parley service delete.")
     boolean keepsOld;
 
     @Override
@@ -67,7 +67,7 @@ final class RenameAppCommand extends WholeAppCommand {
         } catch (CommandFailure failure) {
             throw failure.type().equals("name-taken")
                     ? failure.withAdvice(
-                            "Only if it is a copy that you made with --keep, finish the rename with: parley app delete "
+                            "Only if it is a copy that you made with --keep, finish the rename with: parley service delete "
                                     + application)
                     : failure;
         }
@@ -76,7 +76,7 @@ final class RenameAppCommand extends WholeAppCommand {
         }
         if (!plan.isEmpty() && !keepsOld) {
             requireNoInstances(
-                    "add --keep and switch the instances to " + newName + " before you delete the old application");
+                    "add --keep and switch the instances to " + newName + " before you delete the old service");
         }
         return plan;
     }

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
  * been committed. Every other step is derived from the current state, so a second run continues where the first one stopped.
  */
 abstract class WholeAppCommand extends PlannedCommand {
-    @Parameters(index = "0", paramLabel = "<name>", description = "The name of the application.")
+    @Parameters(index = "0", paramLabel = "<name>", description = "The name of the service.")
     String application = "";
 
     @Option(names = "--force", description = "Proceed even if instances are connected. They lose their configuration.")
@@ -35,12 +35,12 @@ abstract class WholeAppCommand extends PlannedCommand {
         requireApplication(name);
         if (name.equals(LayerNames.SHARED)) {
             throw new CommandFailure(
-                    ExitCode.USAGE, "the name " + name + " is reserved for the layers that all applications share");
+                    ExitCode.USAGE, "the name " + name + " is reserved for the layers that all services share");
         }
     }
 
     final CommandFailure noSuchApplication() {
-        return new CommandFailure(ExitCode.FAILED, "there is no application named " + application);
+        return new CommandFailure(ExitCode.FAILED, "there is no service named " + application);
     }
 
     /** @param advice how to proceed without harming the instances */

@@ -16,13 +16,13 @@ import picocli.CommandLine.Parameters;
 final class ConfigAckCommands {
     private ConfigAckCommands() {}
 
-    @Command(name = "acks", description = "Lists the revision that each client last reported.")
+    @Command(name = "acks", description = "Lists the revision that each instance last reported.")
     static final class List extends AskingCommand {
         @Option(
-                names = "--client",
+                names = {"--instance", "--client"},
                 converter = OneLine.class,
                 paramLabel = "<name>",
-                description = "List only the reports of this client.")
+                description = "List only the reports of this instance.")
         String client = "";
 
         @Parameters(
@@ -58,7 +58,7 @@ final class ConfigAckCommands {
         }
     }
 
-    @Command(name = "ack", description = "Reports that a client has applied or rejected a revision.")
+    @Command(name = "ack", description = "Reports that an instance has applied or rejected a revision.")
     static final class Report extends AskingCommand {
         @Option(
                 names = "--rejected",
@@ -67,19 +67,19 @@ final class ConfigAckCommands {
                 description = "Report a rejection, with this reason.")
         String rejected = "";
 
-        @Parameters(index = "0", paramLabel = "<client>", description = "The name of the client, such as web-1.")
+        @Parameters(index = "0", paramLabel = "<instance>", description = "The name of the instance, such as web-1.")
         String client = "";
 
         @Parameters(
                 index = "1",
                 paramLabel = "<path>",
-                description = "The path that the client read, or a prefix that ends with /.")
+                description = "The path that the instance read, or a prefix that ends with /.")
         String path = "";
 
         @Parameters(
                 index = "2",
                 paramLabel = "<revision>",
-                description = "The revision at which the client read the values.")
+                description = "The revision at which the instance read the values.")
         long revision;
 
         @Override

@@ -26,7 +26,7 @@ public final class ConfigCommands {
     public static CommandLine line() {
         CommandLine config = CommandGroup.of(
                 "config",
-                "Reads and changes the configuration. To rename or delete a whole application, see parley app.",
+                "Reads and changes the configuration. To rename or delete a whole service, see parley service.",
                 new PlanCommand(),
                 new ApplyCommand(),
                 new ConfigExportCommand(),

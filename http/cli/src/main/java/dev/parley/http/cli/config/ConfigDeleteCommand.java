@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
         name = "delete",
         aliases = {"del", "rm", "remove"},
         description = "Deletes an entry, or all entries with a prefix. Prints the number of deleted entries. To"
-                + " delete an application with its users and roles, use parley app delete.")
+                + " delete a service with its users and roles, use parley service delete.")
 public final class ConfigDeleteCommand extends AskingCommand {
     @Option(names = "--prefix", description = "Delete every entry whose path begins with <path>, in one release.")
     boolean isPrefix;

@@ -20,8 +20,8 @@ import picocli.CommandLine.Parameters;
 /** {@code parley config diff}: compares two revisions, two prefixes, or two profiles of an application. */
 @Command(
         name = "diff",
-        description =
-                "Compares two revisions, prefixes or profiles. Each difference is printed as one line" + " of JSON.")
+        description = "Compares two revisions, prefixes or environments. Each difference is printed as one line"
+                + " of JSON.")
 public final class ConfigDiffCommand extends AskingCommand {
     @Option(
             names = "--prefix",
@@ -30,17 +30,17 @@ public final class ConfigDiffCommand extends AskingCommand {
     String prefix = "";
 
     @Option(
-            names = "--app",
+            names = {"--service", "--app"},
             converter = OneLine.class,
-            paramLabel = "<application>",
-            description = "Compare the values that this application gets in the profiles <from> and <to>.")
+            paramLabel = "<service>",
+            description = "Compare the values that this service gets in the environments <from> and <to>.")
     String application = "";
 
     @Parameters(
             index = "0",
             converter = OneLine.class,
             paramLabel = "<from>",
-            description = "The first revision or prefix, or with --app, the first list of profiles.")
+            description = "The first revision or prefix, or with --service, the first list of environments.")
     String from = "";
 
     @Parameters(
@@ -49,7 +49,7 @@ public final class ConfigDiffCommand extends AskingCommand {
             converter = OneLine.class,
             paramLabel = "<to>",
             description =
-                    "The revision, prefix or profiles to compare with. Default for revisions: the current revision.")
+                    "The revision, prefix or environments to compare with. Default for revisions: the current revision.")
     String to = "";
 
     @Override
@@ -68,7 +68,7 @@ public final class ConfigDiffCommand extends AskingCommand {
         boolean isMixed = application.isEmpty() && (isRevision(from) || isRevision(to));
         if (from.isEmpty() || to.isEmpty() || isMixed || !prefix.isEmpty()) {
             throw usageError(
-                    "compare revisions (17 20), two prefixes (shop/eu/ shop/us/) or two profiles (--app orders dev prod); --prefix is for revisions only");
+                    "compare revisions (17 20), two prefixes (shop/eu/ shop/us/) or two environments (--service orders dev prod); --prefix is for revisions only");
         }
         NodeAnswer before = read(from, "");
         NodeAnswer after = read(

@@ -16,16 +16,13 @@ import picocli.CommandLine.Parameters;
 /** {@code parley config explain}: shows where each value of an application comes from. */
 @Command(
         name = "explain",
-        description = "Shows where each value of an application comes from. Also lists the entries that each"
+        description = "Shows where each value of a service comes from. Also lists the entries that each"
                 + " value overrides.")
 public final class ConfigExplainCommand extends AskingCommand {
     /** A longer value is printed whole, but does not widen the column for the others. */
     private static final int VALUE_COLUMN_MAX = 40;
 
-    @Parameters(
-            converter = OneLine.class,
-            paramLabel = "<application>",
-            description = "The application, such as orders.")
+    @Parameters(converter = OneLine.class, paramLabel = "<service>", description = "The service, such as orders.")
     String application = "";
 
     @Mixin

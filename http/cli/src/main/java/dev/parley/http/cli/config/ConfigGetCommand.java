@@ -18,8 +18,8 @@ import picocli.CommandLine.Parameters;
 /** {@code parley config get}: prints one entry, a prefix, or the merged layers of an application. */
 @Command(
         name = "get",
-        description = "Prints a value, a prefix or an application's configuration. Give a path for one JSON"
-                + " value, a prefix with --as for all of its entries, or --app for an application's"
+        description = "Prints a value, a prefix or a service's configuration. Give a path for one JSON"
+                + " value, a prefix with --as for all of its entries, or --service for a service's"
                 + " merged layers.")
 public final class ConfigGetCommand extends AskingCommand {
     @Option(
@@ -27,17 +27,17 @@ public final class ConfigGetCommand extends AskingCommand {
             converter = OneLine.class,
             paramLabel = "<form>",
             description = "Print the entries in this format: flat, tree (or json), yaml, properties or env. With"
-                    + " --app, the format layers prints each layer separately.")
+                    + " --service, the format layers prints each layer separately.")
     String as = "";
 
     @Option(names = "--relative", description = "Omit the prefix from the printed names.")
     boolean relative;
 
     @Option(
-            names = "--app",
+            names = {"--service", "--app"},
             converter = OneLine.class,
-            paramLabel = "<application>",
-            description = "Print the merged configuration of this application. Secrets stay sealed.")
+            paramLabel = "<service>",
+            description = "Print the merged configuration of this service. Secrets stay sealed.")
     String application = "";
 
     @Mixin
@@ -76,16 +76,16 @@ public final class ConfigGetCommand extends AskingCommand {
         }
         require(pointer.isEmpty(), "--pointer requires --secret");
         if (!application.isEmpty()) {
-            require(path.isEmpty(), "--app prints a whole application, so it cannot be combined with a path");
+            require(path.isEmpty(), "--service prints a whole service, so it cannot be combined with a path");
             printText(profiles.read(this, application, requestedForm(), query()).text());
             return;
         }
-        require(profiles.profiles().isEmpty(), "--profile requires --app");
+        require(profiles.profiles().isEmpty(), "--env requires --service");
         if (!as.isEmpty() || relative) {
             printText(readPrefix(requestedForm(), path).text());
             return;
         }
-        require(!path.isEmpty(), "give the path of an entry, or use --as or --app to print several entries");
+        require(!path.isEmpty(), "give the path of an entry, or use --as or --service to print several entries");
         NodeAnswer entry = readEntry();
         if (form.isTable()) {
             print(Endpoint.JSON.createObjectNode().put("path", path).set("value", entry.json()), entry.text());
@@ -102,7 +102,7 @@ public final class ConfigGetCommand extends AskingCommand {
                         && !relative
                         && profiles.profiles().isEmpty()
                         && seenBy.query().isEmpty(),
-                "--secret takes the full path of one entry, such as orders/prod/db/password, without --app, --profile, --as, --relative or --client");
+                "--secret takes the full path of one entry, such as orders/prod/db/password, without --service, --env, --as, --relative or --instance");
         String query = query() + (pointer.isEmpty() ? "" : "&pointer=" + Percent.encode(pointer));
         JsonNode value;
         try {

@@ -238,7 +238,7 @@ public final class ConfigSecretsCommand extends AskingCommand {
                 .map(LayerPath::layer)
                 .orElseThrow(() -> new CommandFailure(
                         ExitCode.FAILED,
-                        "the entry cannot hold a secret, because it is not below <application>/<profile>/"));
+                        "the entry cannot hold a secret, because it is not below <service>/<environment>/"));
         String entry = path.substring(layer.length());
         JsonNode entries = Sealing.entries(this, layer);
         if (!entries.has(entry)) {

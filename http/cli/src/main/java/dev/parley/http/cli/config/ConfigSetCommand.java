@@ -45,7 +45,7 @@ public final class ConfigSetCommand extends AskingCommand {
     @Option(
             names = "--secret",
             description = "Read a secret from standard input and store it sealed (encrypted). The path must"
-                    + " be below <application>/<profile>/.")
+                    + " be below <service>/<environment>/.")
     boolean isSecret;
 
     @Mixin

@@ -20,18 +20,18 @@ import picocli.CommandLine.Parameters;
 /** {@code parley config instances}. */
 @Command(
         name = "instances",
-        description = "Lists an application's instances and their states. An instance is current, behind (it runs an"
+        description = "Lists a service's instances and their states. An instance is current, behind (it runs an"
                 + " old configuration), canary, rejected, gone or unknown.")
 public final class InstancesCommand extends AskingCommand {
     @Option(
-            names = {"--profile", "--profiles"},
+            names = {"--env", "--profile", "--profiles"},
             converter = OneLine.class,
             split = ",",
-            paramLabel = "<profile>",
-            description = "List only the instances that have all of these profiles.")
+            paramLabel = "<environment>",
+            description = "List only the instances that have all of these environments.")
     List<String> profiles = new ArrayList<>();
 
-    @Parameters(paramLabel = "<application>", description = "The application, such as orders.")
+    @Parameters(paramLabel = "<service>", description = "The service, such as orders.")
     String application = "";
 
     /** By client and profiles. An instance with several profiles can occur in several responses. */
@@ -49,14 +49,14 @@ public final class InstancesCommand extends AskingCommand {
             }
             List<String> readable = form.isJson() ? List.of() : readableProfiles();
             if (readable.isEmpty()) {
-                throw failure.withAdvice("With --profile, you need to be able to read only that profile.");
+                throw failure.withAdvice("With --env, you need to be able to read only that environment.");
             }
-            note("showing only the profiles that you may read: " + String.join(", ", readable));
+            note("showing only the environments that you may read: " + String.join(", ", readable));
             readable.forEach(this::read);
         }
         if (instances.isEmpty()) {
             terminal.err()
-                    .println("found no instances of " + application + "; check the application's name and the profile");
+                    .println("found no instances of " + application + "; check the service's name and the environment");
         }
         print(
                 instances.values(),

@@ -68,7 +68,7 @@ public final class ReviewCommands {
                 throw failure;
             }
             if (failure.status() / 100 != 4) {
-                command.note("warning: cannot show the effect on applications: " + failure.getMessage());
+                command.note("warning: cannot show the effect on services: " + failure.getMessage());
             }
             return Optional.empty();
         }

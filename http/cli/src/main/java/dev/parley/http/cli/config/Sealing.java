@@ -42,7 +42,7 @@ final class Sealing {
         if (!LayerNames.isLayer(layer)) {
             throw new CommandFailure(
                     ExitCode.USAGE,
-                    "a secret must be stored in a layer, <application>/<profile>/, such as orders/prod/");
+                    "a secret must be stored in a layer, <service>/<environment>/, such as orders/prod/");
         }
         String secret = readSecret(terminal);
         // A sealed text that is piped in from "config get" has the quotes of JSON.

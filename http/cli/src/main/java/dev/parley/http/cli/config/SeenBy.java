@@ -7,9 +7,9 @@ import picocli.CommandLine.Option;
 /** The option that selects which client's view of a roll-out a command shows. */
 public final class SeenBy {
     @Option(
-            names = "--client",
+            names = {"--instance", "--client"},
             converter = OneLine.class,
-            paramLabel = "<client>",
+            paramLabel = "<instance>",
             description = "Show the values that this instance gets during a roll-out. Give its name and labels, such"
                     + " as web-1,zone=a.")
     String client = "";

@@ -63,7 +63,7 @@ public final class ProtectionGapCheck {
         List<Diagnosis> findings = new ArrayList<>(gaps.values());
         if (!allRespond) {
             findings.add(Diagnosis.warning(
-                    "not all instances were checked for unprotected profiles, because a node did not respond",
+                    "not all instances were checked for unprotected environments, because a node did not respond",
                     "run parley doctor again when all nodes are up"));
         }
         return findings;
@@ -100,9 +100,9 @@ public final class ProtectionGapCheck {
                 .forEach(profile -> gaps.putIfAbsent(
                         profile,
                         Diagnosis.warning(
-                                "the profile " + profile + " is not protected, but " + source
+                                "the environment " + profile + " is not protected, but " + source
                                         + " it together with a protected one: " + combination,
-                                "run parley config protect --profile " + profile
+                                "run parley config protect --env " + profile
                                         + " with the rules that parley config protections shows")));
     }
 

@@ -17,7 +17,7 @@ public final class RoleOverlapCheck {
                 .map(role -> Diagnosis.warning(
                         "the permissions of the role " + role.name() + " also cover names that belong to "
                                 + reachedBy(role, roles),
-                        "restrict the role with parley role put, or reset it with: parley app new " + role.user()
+                        "restrict the role with parley role put, or reset it with: parley service new " + role.user()
                                 + " --out <file>"))
                 .toList();
     }

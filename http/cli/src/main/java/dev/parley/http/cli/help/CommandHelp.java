@@ -1,5 +1,6 @@
 package dev.parley.http.cli.help;
 
+import dev.parley.http.cli.shared.terminal.Aliases;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -29,7 +30,8 @@ public final class CommandHelp {
 
     private static final List<Group> GROUPS = List.of(
             new Group("Run nodes", "dev", "cluster", "node"),
-            new Group("Use the store", "kv", "config", "run", "lease", "lock", "locks", "election", "process"),
+            new Group(
+                    "Use the store", "kv", "config", "service", "run", "lease", "lock", "locks", "election", "process"),
             new Group("Inspect and operate", "status", "doctor", "events", "hook", "members", "prove", "bench"),
             new Group(
                     "Control access",
@@ -37,7 +39,6 @@ public final class CommandHelp {
                     "logout",
                     "access",
                     "audit",
-                    "app",
                     "user",
                     "issuer",
                     "role",
@@ -115,11 +116,12 @@ public final class CommandHelp {
 
     /**
      * Marks a required option, which the abbreviated synopsis does not show. Also masks punctuation with letters, because picocli
-     * would otherwise wrap lines inside addresses and file names.
+     * would otherwise wrap lines inside addresses and file names. Leaves out aliases.
      */
     private static OptionSpec forLayout(OptionSpec option) {
         String description = String.join(" ", option.description()) + (option.required() ? " Required." : "");
         return option.toBuilder()
+                .names(Aliases.shownNames(option).toArray(String[]::new))
                 .description(translate(description, PUNCTUATION, MASKS))
                 .build();
     }

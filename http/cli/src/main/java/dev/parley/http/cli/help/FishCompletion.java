@@ -1,5 +1,7 @@
 package dev.parley.http.cli.help;
 
+import java.util.Arrays;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -24,9 +26,10 @@ public final class FishCompletion {
                 return;
             }
             line(condition, "-a " + name, spec.usageMessage().description());
+            String names = (name + " " + String.join(" ", spec.aliases())).strip();
             String below = condition.startsWith("__fish_use")
-                    ? "__fish_seen_subcommand_from " + name
-                    : condition.replaceFirst("; and not .*", "") + "; and __fish_seen_subcommand_from " + name;
+                    ? "__fish_seen_subcommand_from " + names
+                    : condition.replaceFirst("; and not .*", "") + "; and __fish_seen_subcommand_from " + names;
             spec.options().stream()
                     .filter(option -> !option.hidden())
                     .forEach(option -> line(below, flag(option), option.description()));
@@ -38,14 +41,15 @@ public final class FishCompletion {
     }
 
     private static String flag(OptionSpec option) {
-        String brief = option.shortestName().startsWith("--")
-                ? ""
-                : " -s " + option.shortestName().substring(1);
+        String names = Arrays.stream(option.names())
+                .map(name -> name.startsWith("--") ? "-l " + name.substring(2) : "-s " + name.substring(1))
+                .sorted()
+                .collect(Collectors.joining(" "));
         String value = option.arity().max() == 0 ? "" : " -r";
         String values = option.completionCandidates() == null
                 ? ""
                 : " -a '" + String.join(" ", option.completionCandidates()) + "'";
-        return "-l " + option.longestName().substring(2) + brief + value + values;
+        return names + value + values;
     }
 
     private void line(String condition, String what, String[] description) {

@@ -58,16 +58,16 @@ public final class HookCommands {
                 converter = OneLine.class,
                 paramLabel = "<event>",
                 description = "The events to post, separated by commas. Default: all events that match"
-                        + " --profile or --prefix, or all events except config_changed if neither flag is" + " set.")
+                        + " --env or --prefix, or all events except config_changed if neither flag is" + " set.")
         List<String> events = new ArrayList<>();
 
         @Option(
-                names = {"--profile", "--profiles"},
+                names = {"--env", "--profile", "--profiles"},
                 converter = OneLine.class,
                 split = ",",
-                paramLabel = "<profile>",
+                paramLabel = "<environment>",
                 description =
-                        "Post only events about the configuration of these profiles, including their base layers.")
+                        "Post only events about the configuration of these environments, including their base layers.")
         List<String> profiles = new ArrayList<>();
 
         @Option(
@@ -125,7 +125,7 @@ public final class HookCommands {
                 if (silence.isTextual()) {
                     warn(result, "the hook will not be called. " + silence.asText());
                 }
-                unusedProfiles().forEach(profile -> warn(result, "no application has the profile " + profile + " yet"));
+                unusedProfiles().forEach(profile -> warn(result, "no service has the environment " + profile + " yet"));
             } catch (CommandFailure failure) {
                 warn(result, "the hook was saved, but could not be checked: " + failure.getMessage());
             }

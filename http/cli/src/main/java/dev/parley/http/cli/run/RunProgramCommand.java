@@ -36,17 +36,17 @@ import picocli.CommandLine.Parameters;
                 + " the change, which stops a roll-out. Exits with the program's exit code.")
 public final class RunProgramCommand extends BaseCommand implements Callable<Integer> {
     @Option(
-            names = "--profile",
+            names = {"--env", "--profile"},
             split = ",",
             converter = OneLine.class,
-            paramLabel = "<profile>",
+            paramLabel = "<environment>",
             description =
-                    "The active profiles, separated by commas. Later profiles override earlier ones. Default: default")
+                    "The active environments, separated by commas. Later environments override earlier ones. Default: default")
     @Nullable
     List<String> profiles;
 
     @Option(
-            names = "--client",
+            names = {"--instance", "--client"},
             converter = OneLine.class,
             paramLabel = "<name,label=value>",
             description = "The unique name of this instance, and the labels by which roll-out stages select it."
@@ -127,7 +127,7 @@ public final class RunProgramCommand extends BaseCommand implements Callable<Int
     @Option(
             names = "--max-restarting",
             paramLabel = "<count>",
-            description = "Let at most this many instances with the same application and profiles restart at once"
+            description = "Let at most this many instances with the same service and environments restart at once"
                     + " after a change. An instance counts until its program has been ready for --settle."
                     + " Default: no limit.")
     @Nullable
@@ -158,7 +158,7 @@ public final class RunProgramCommand extends BaseCommand implements Callable<Int
 
     @Option(
             names = "--once",
-            description = "Read the configuration once, and ignore later changes. Without --client and --ready, the"
+            description = "Read the configuration once, and ignore later changes. Without --instance and --ready, the"
                     + " program gets the stable values and takes no part in roll-outs.")
     boolean once;
 
@@ -168,8 +168,8 @@ public final class RunProgramCommand extends BaseCommand implements Callable<Int
     @Parameters(
             index = "0",
             converter = OneLine.class,
-            paramLabel = "<application>",
-            description = "The application whose configuration the program receives.")
+            paramLabel = "<service>",
+            description = "The service whose configuration the program receives.")
     String application = "";
 
     @Parameters(
@@ -213,7 +213,7 @@ public final class RunProgramCommand extends BaseCommand implements Callable<Int
     RunOptions options() {
         require(
                 LayerNames.isApplication(application),
-                "the application name must be " + LayerNames.RULE + ", but was " + application);
+                "the service name must be " + LayerNames.RULE + ", but was " + application);
         require(reload == null || signal == null, "--reload and --signal cannot be combined");
         require(
                 signal == null || file != null,
@@ -259,9 +259,9 @@ public final class RunProgramCommand extends BaseCommand implements Callable<Int
         List<String> active = profiles == null ? List.of(LayerNames.DEFAULT) : profiles;
         require(
                 !active.isEmpty() && active.size() <= LayerNames.PROFILES_MAX,
-                "--profile takes 1 to " + LayerNames.PROFILES_MAX + " profiles");
+                "--env takes 1 to " + LayerNames.PROFILES_MAX + " environments");
         for (String profile : active) {
-            require(LayerNames.isProfile(profile), "--profile must be " + LayerNames.RULE + ", but was " + profile);
+            require(LayerNames.isProfile(profile), "--env must be " + LayerNames.RULE + ", but was " + profile);
         }
         return List.copyOf(active);
     }
@@ -272,11 +272,13 @@ public final class RunProgramCommand extends BaseCommand implements Callable<Int
         if (!client.isEmpty() && !first.contains("=")) {
             require(
                     ResourceNames.isName(first),
-                    "--client must begin with a name of " + LayerNames.RULE + ", but was " + client);
+                    "--instance must begin with a name of " + LayerNames.RULE + ", but was " + client);
             return client;
         }
         String host = HostName.read().orElse("");
-        require(ResourceNames.isName(host), "the host name is not a valid instance name; specify a name with --client");
+        require(
+                ResourceNames.isName(host),
+                "the host name is not a valid instance name; specify a name with --instance");
         return client.isEmpty() ? host : host + "," + client;
     }
 

@@ -64,7 +64,7 @@ final class RunStateMachine {
     private static final int FAILED_PROBES_MAX = 3;
     private static final int FAILURES_REMEMBERED = 100;
 
-    private static final String VANISHED = "the application has no entries left";
+    private static final String VANISHED = "the service has no entries left";
 
     private enum Purpose {
         /** The first start, with the first read. */

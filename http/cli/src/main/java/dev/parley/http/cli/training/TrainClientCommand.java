@@ -30,7 +30,7 @@ public final class TrainClientCommand extends BaseCommand implements Runnable {
             "config get train/prod/pool",
             "config list train/",
             "config history train/",
-            "config explain train --profile prod",
+            "config explain train --env prod",
             "lease grant 1m",
             "locks list",
             "user list",
@@ -56,8 +56,8 @@ public final class TrainClientCommand extends BaseCommand implements Runnable {
             Path file = Files.writeString(directory.resolve("train-prod.yml"), "pool: 20\ndb: {url: a, tls: true}\n");
             try {
                 run(List.of("config", "plan", "--to", "train/prod/", file.toString()));
-                run(List.of("config", "plan", "--profiles", "prod", file.toString()));
-                run(List.of("config", "apply", "--profiles", "prod", "--yes", directory.toString()));
+                run(List.of("config", "plan", "--env", "prod", file.toString()));
+                run(List.of("config", "apply", "--env", "prod", "--yes", directory.toString()));
             } finally {
                 Files.delete(file);
                 Files.delete(directory);

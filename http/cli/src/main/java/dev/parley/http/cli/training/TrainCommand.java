@@ -62,7 +62,7 @@ public final class TrainCommand extends BaseCommand implements Runnable {
     @Option(names = "--load", description = "How long to run the training workload. Default: ${DEFAULT-VALUE}.")
     private String load = "0s";
 
-    @Parameters(description = "The command that runs train-client against the TLS node.")
+    @Parameters(paramLabel = "<command>", description = "The command that runs train-client against the TLS node.")
     private List<String> client = List.of();
 
     @Override

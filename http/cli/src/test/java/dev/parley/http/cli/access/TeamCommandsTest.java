@@ -143,7 +143,7 @@ final class TeamCommandsTest {
         assertContains("manage hook chat", run(false, "developer", "hook", "put", "chat", url));
         assertContains("will not be called", as("admin", "hook", "put", "chat", url, "--event", "breaker_opened"));
         assertContains(
-                "no application has the profile prd", as("admin", "hook", "put", "chat", url, "--profile", "prod,prd"));
+                "no service has the environment prd", as("admin", "hook", "put", "chat", url, "--profile", "prod,prd"));
         var result = new RecordHookResult("chat", server.revision(), "config_changed", "HTTP 400");
         server.node().replica().submit(Submission.of(result), Duration.ofSeconds(30));
         assertContains("failed: HTTP 400", as("admin", "hook", "list"));
@@ -158,7 +158,7 @@ final class TeamCommandsTest {
         as("admin", "config", "set", "orders/staging/pool", "20");
         for (String permission :
                 List.of("write config@stagign *", "read secret@stagign or*", "read config orders/stagign/*")) {
-            assertContains("No application has the profile stagign", as("admin", "role", "put", "r", permission));
+            assertContains("No service has the environment stagign", as("admin", "role", "put", "r", permission));
         }
         assertEquals(
                 "role r\n",
@@ -179,7 +179,7 @@ final class TeamCommandsTest {
         String before = as("developer", "role", "put", "r", "write config@merger *");
         as("admin", "config", "set", "orders/merger/pool", "20");
 
-        assertContains("No application that you may read has the profile merger", before);
+        assertContains("No service that you may read has the environment merger", before);
         assertEquals(before, as("developer", "role", "put", "r", "write config@merger *"));
     }
 

@@ -107,7 +107,7 @@ final class AppCommandsTest {
         assertEquals("hunter2", node.output("instance", "config get shop/prod/password --secret"));
         admin("user put lead root");
         node.output("lead", "config review approve " + review);
-        assertRefused("admin", "app rename shop orders", "there is no application named shop");
+        assertRefused("admin", "app rename shop orders", "there is no service named shop");
         admin("app rename shop store");
 
         assertRenamed();
@@ -161,7 +161,7 @@ final class AppCommandsTest {
     @Test
     void aRefusedCommandLeavesTheApplicationAlone() {
         assertRefused("admin", "app rename shop orders", "already exists");
-        assertRefused("admin", "app delete shpo", "no application named shpo");
+        assertRefused("admin", "app delete shpo", "no service named shpo");
         assertRefused("dev", "app rename shop store", "read secret shop/prod/*");
         admin("config set shop/prod/a/b 1");
         admin("config set shop/prod/a.b 2");
@@ -184,7 +184,8 @@ final class AppCommandsTest {
         assertFalse(node.output("lead", "config review show " + review).contains("cart.prod"));
         node.runAtTerminal("lead", "config review approve " + review, "n\n")
                 .assertFails(ExitCode.FAILED, "will get 403");
-        node.run("lead", "config review approve " + review).assertFails(ExitCode.OK, "parley app rename cart basket");
+        node.run("lead", "config review approve " + review)
+                .assertFails(ExitCode.OK, "parley service rename cart basket");
 
         admin("app rename cart basket");
         assertEquals("1", node.output("cart", "config get basket/prod/n"));

@@ -220,9 +220,9 @@ final class IntendedChangeTest {
         for (String read : List.of("get --app %s --profile %s", "explain %s --profile %s", "diff --app %s prod %s")) {
             assertEquals("", errors("dev", "config " + read.formatted("orders", "prod")));
             assertTrue(errors("dev", "config " + read.formatted("orders", "prod,ue"))
-                    .contains("the profile ue"));
+                    .contains("the environment ue"));
             assertTrue(
-                    errors("dev", "config " + read.formatted("odrers", "prod")).contains("the application odrers"));
+                    errors("dev", "config " + read.formatted("odrers", "prod")).contains("the service odrers"));
         }
     }
 

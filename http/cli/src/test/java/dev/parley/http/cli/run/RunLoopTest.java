@@ -369,8 +369,7 @@ final class RunLoopTest {
 
         JsonNode report = awaitReport("v", "gone/prod/", "rejected", delete("gone/prod/db/pool"));
 
-        assertEquals(
-                "the application has no entries left", report.path("reason").asText());
+        assertEquals("the service has no entries left", report.path("reason").asText());
         assertTrue(run.log.toString().contains("the program keeps its configuration"), run.log.toString());
         assertEquals(List.of("DB_POOL='20'"), lines("app.env"));
         assertEquals(2, lines("starts").size());

@@ -18,10 +18,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class RunOptionsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        a/b                                    | the application name must be 1 to 128 letters
-        a --profile ../x                       | --profile must be 1 to 128 letters
-        a --profile 1,2,3,4,5,6,7,8,9          | --profile takes 1 to 8 profiles
-        a --client web/1                       | --client must begin with a name
+        a/b                                    | the service name must be 1 to 128 letters
+        a --env ../x                       | --env must be 1 to 128 letters
+        a --env 1,2,3,4,5,6,7,8,9          | --env takes 1 to 8 environments
+        a --instance web/1                       | --instance must begin with a name
         a --file a.ini                         | --file must end in .env,
         a --signal HUP                         | --signal requires --file
         a --file a.env --signal HOP            | --signal must be a name such as HUP
@@ -50,10 +50,9 @@ final class RunOptionsTest {
 
         assertEquals(List.of("default"), options("a").profiles());
         assertEquals(
-                List.of("prod", "eu", "x"),
-                options("a --profile prod,eu --profile x").profiles());
+                List.of("prod", "eu", "x"), options("a --env prod,eu --env x").profiles());
         assertEquals(host, options("a").client());
-        assertEquals(host + ",zone=a", options("a --client zone=a").client());
+        assertEquals(host + ",zone=a", options("a --instance zone=a").client());
         assertEquals(
                 Optional.of("HUP"), options("a --file a.env --signal sighup").signal());
     }
@@ -70,18 +69,18 @@ final class RunOptionsTest {
 
         assertEquals(
                 Map.of("PARLEY_ENDPOINT", "a:1", "JAVA_TOOL_OPTIONS", "-Xmx4g", "PARLEY_CLIENT", "web-1,zone=a"),
-                ProgramEnvironment.of(inherited, options("a --client web-1,zone=a")));
+                ProgramEnvironment.of(inherited, options("a --instance web-1,zone=a")));
     }
 
     @Test
     void anApplicationOrProfileWithoutEntriesGetsAWarning() {
         assertEquals(List.of(), UnknownNames.warnings(options("a"), Set.of("a/_base/")));
         assertEquals(
-                List.of("the profile prdo has no entries for a; check the spelling"),
-                UnknownNames.warnings(options("a --profile eu,prdo"), Set.of("a/_base/", "application/eu/")));
+                List.of("the environment prdo has no entries for a; check the spelling"),
+                UnknownNames.warnings(options("a --env eu,prdo"), Set.of("a/_base/", "application/eu/")));
         assertEquals(
-                List.of("the application b has no entries in _base or eu; check the spelling"),
-                UnknownNames.warnings(options("b --profile eu"), Set.of("application/eu/")));
+                List.of("the service b has no entries in _base or eu; check the spelling"),
+                UnknownNames.warnings(options("b --env eu"), Set.of("application/eu/")));
     }
 
     private static RunOptions options(String line) {

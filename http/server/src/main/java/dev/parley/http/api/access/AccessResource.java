@@ -334,7 +334,7 @@ public final class AccessResource implements Resource {
                                                 "A permission is a verb (read, write or manage), a kind and a name, as"
                                                         + " in: write key orders/*. The kind secret only takes the verb read,"
                                                         + " and schema and incident only take write."
-                                                        + " The kinds config, secret and incident can name one profile, as in: write config@staging *")));
+                                                        + " The kinds config, secret and incident can name one environment, as in: write config@staging *")));
             }
             return new AccessCommand.PutRole(name, new Permissions(permissions));
         });

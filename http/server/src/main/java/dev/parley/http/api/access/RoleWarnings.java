@@ -69,7 +69,7 @@ final class RoleWarnings {
             PermissionText.warning(permission).ifPresent(warnings::add);
             Optional<String> profile = permission.profile().or(() -> profileInPath(permission, applications));
             if (!layers.isEmpty() && profile.isPresent() && knownOrReported.add(profile.get())) {
-                warnings.add("No application " + (areAllLayers ? "" : "that you may read ") + "has the profile "
+                warnings.add("No service " + (areAllLayers ? "" : "that you may read ") + "has the environment "
                         + profile.get() + " yet. Check its spelling in '" + permission + "'.");
             }
         }

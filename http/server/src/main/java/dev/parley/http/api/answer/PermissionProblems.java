@@ -97,7 +97,9 @@ public final class PermissionProblems {
             };
         }
         return needed.verb().text() + " " + target
-                + needed.profile().map(profile -> " in the profile " + profile).orElse("");
+                + needed.profile()
+                        .map(profile -> " in the environment " + profile)
+                        .orElse("");
     }
 
     private static String plural(AccessKind kind) {

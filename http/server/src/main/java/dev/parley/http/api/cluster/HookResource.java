@@ -197,11 +197,11 @@ public final class HookResource implements Resource {
         List<String> profiles = body.texts("profiles", Limits.LABELS_MAX);
         for (int i = 0; i < profiles.size(); i++) {
             if (!ProfilePaths.isProfile(profiles.get(i))) {
-                throw Problem.field("/profiles/" + i, "A profile name must be " + LayerNames.RULE + ".");
+                throw Problem.field("/profiles/" + i, "An environment name must be " + LayerNames.RULE + ".");
             }
             if (!ProfilePaths.mayFeed(profiles.get(i), Bytes.utf8(prefix))) {
                 throw Problem.field(
-                        "/prefix", "No path with this prefix belongs to the profile " + profiles.get(i) + ".");
+                        "/prefix", "No path with this prefix belongs to the environment " + profiles.get(i) + ".");
             }
         }
         return new HookScope(prefix, profiles);

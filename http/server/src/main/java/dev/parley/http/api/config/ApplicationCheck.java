@@ -113,7 +113,7 @@ final class ApplicationCheck {
                     profiles,
                     Set.of(),
                     ofWhole("more than " + ROLLOUTS_PER_PROFILE_MAX
-                            + " roll-outs are changing this profile; finish or abort one first"));
+                            + " roll-outs are changing this environment; finish or abort one first"));
             return;
         }
         for (Set<Long> rollouts : Sets.powerSet(running)) {
@@ -193,18 +193,18 @@ final class ApplicationCheck {
                         || path.toString().startsWith(application + "/"))) {
             faults.add(new Fault(
                     changes.getFirst().path(),
-                    "The change violates the schema of an application in a layer that you may not read."));
+                    "The change violates the schema of a service in a layer that you may not read."));
             return;
         }
         boolean deletesProfile =
                 !violation.keys().isEmpty() && layers.isEmptied(LayerNames.prefix(application, profiles.getLast()));
         String hint = deletesProfile
-                ? "; to delete the profile, list the others in the schema's " + ApplicationSchema.PROFILES
+                ? "; to delete the environment, list the others in the schema's " + ApplicationSchema.PROFILES
                 : "";
         String during = rollouts.stream().map(id -> ", with roll-out " + id).collect(Collectors.joining());
         faults.add(new Fault(
                 path,
-                application + ", profile " + String.join(",", profiles) + during + ": "
+                application + ", environment " + String.join(",", profiles) + during + ": "
                         + Texts.shortened(violation.text(), RULE_CHARS_MAX) + " (" + application + ".schema.json)"
                         + hint));
     }

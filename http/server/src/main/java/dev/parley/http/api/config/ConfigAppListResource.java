@@ -69,7 +69,7 @@ public final class ConfigAppListResource implements Resource {
     static Problem tooManyLayers(OpenRead read) {
         return read.mark(Problem.of(
                 ProblemType.ANSWER_TOO_LARGE,
-                "The applications cannot be listed, because the configuration has more than " + StoredLayers.SEEKS_MAX
+                "The services cannot be listed, because the configuration has more than " + StoredLayers.SEEKS_MAX
                         + " layers and entries outside layers."));
     }
 }

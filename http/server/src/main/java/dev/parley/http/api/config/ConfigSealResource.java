@@ -129,7 +129,7 @@ public final class ConfigSealResource implements Resource {
         if (!LayerNames.isLayer(layer)) {
             throw Problem.field(
                     body.pointer(field),
-                    "The field " + field + " must have the form <application>/<profile>/, such as orders/prod/.");
+                    "The field " + field + " must have the form <service>/<environment>/, such as orders/prod/.");
         }
         return layer;
     }

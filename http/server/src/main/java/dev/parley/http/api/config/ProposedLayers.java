@@ -228,7 +228,7 @@ public final class ProposedLayers {
         if (isOverdue.getAsBoolean()) {
             throw Problem.of(
                     ProblemType.TIMED_OUT,
-                    "The affected applications could not be checked in time, and nothing was changed; use a longer timeout.");
+                    "The affected services could not be checked in time, and nothing was changed; use a longer timeout.");
         }
         return prefixes.stream().map(prefix -> layer(prefix, applied)).toList();
     }

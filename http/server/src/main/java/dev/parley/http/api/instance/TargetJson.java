@@ -127,7 +127,7 @@ public final class TargetJson {
                     .map(Census.Group::target)
                     .noneMatch(target -> target.isNamedBy(name) && mayRead(caller, target))) {
                 throw problem.apply("The change has no target named " + Texts.shortened(name, 200)
-                        + ". A target is written as application/profiles, such as orders/prod.");
+                        + ". A target is written as service/environments, such as orders/prod.");
             }
         }
     }

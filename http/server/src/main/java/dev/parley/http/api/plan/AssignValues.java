@@ -29,7 +29,7 @@ record AssignValues(SortedMap<String, List<ValueAssignment>> byLayer) {
                     .requiredText("layer");
             String name = item.requiredText("name");
             if (!LayerNames.isLayer(layer)) {
-                throw Problem.field(item.pointer("layer"), "layer must have the form <application>/<profile>/.");
+                throw Problem.field(item.pointer("layer"), "layer must have the form <service>/<environment>/.");
             }
             ApplyFiles.requireBounded(item.pointer("name"), name);
             if (name.isEmpty() || !seen.add(layer + name)) {

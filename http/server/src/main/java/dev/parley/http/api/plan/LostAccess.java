@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the users whom a reviewed rename would lock out. Roles are not part of a review, and {@code parley app rename} can update them
+ * Finds the users whom a reviewed rename would lock out. Roles are not part of a review, and {@code parley service rename} can update them
  * only if the review's author may manage access.
  */
 final class LostAccess {
@@ -53,7 +53,7 @@ final class LostAccess {
                 users,
                 list -> list + " may read " + oldName + " but not " + newName
                         + ", and will get 403 until an administrator"
-                        + " updates the roles by running \"parley app rename " + oldName + " " + newName
+                        + " updates the roles by running \"parley service rename " + oldName + " " + newName
                         + "\" after the change");
     }
 

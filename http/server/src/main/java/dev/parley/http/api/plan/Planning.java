@@ -102,7 +102,7 @@ record Planning(ApiRequest request, OpenRead read, Map<SecretCopies.Copy, String
     static String application(JsonObject body, String field) {
         String name = body.requiredText(field);
         if (!LayerNames.isApplication(name)) {
-            throw Problem.field(body.pointer(field), "The name of an application must be " + LayerNames.RULE + ".");
+            throw Problem.field(body.pointer(field), "The name of a service must be " + LayerNames.RULE + ".");
         }
         return name;
     }

@@ -23,7 +23,7 @@ record Promote(String application, String from, String to, List<String> names, b
                 body.texts("names", Limits.CHANGES_PER_PROPOSAL_MAX),
                 body.flag("all"));
         if (promote.from().equals(promote.to())) {
-            throw Problem.field(body.pointer("to"), "The fields from and to must name two different profiles.");
+            throw Problem.field(body.pointer("to"), "The fields from and to must name two different environments.");
         }
         return promote;
     }
@@ -31,7 +31,7 @@ record Promote(String application, String from, String to, List<String> names, b
     private static String profile(JsonObject body, String field) {
         String name = body.requiredText(field);
         if (!LayerNames.isProfile(name)) {
-            throw Problem.field(body.pointer(field), "The name of a profile must be " + LayerNames.RULE + ".");
+            throw Problem.field(body.pointer(field), "The name of an environment must be " + LayerNames.RULE + ".");
         }
         return name;
     }
@@ -45,7 +45,7 @@ record Promote(String application, String from, String to, List<String> names, b
                 || !hasLayer(source, LayerNames::applicationOf, application)) {
             throw Problem.field(
                     "/promote/from",
-                    "The application " + application + " has no values for the profile " + from
+                    "The service " + application + " has no values for the environment " + from
                             + ". Check the spelling of both names.");
         }
         var promotion = new Promotion(source, target);
@@ -59,7 +59,7 @@ record Promote(String application, String from, String to, List<String> names, b
         if (!hasLayer(target, LayerNames::profileOf, to)) {
             warnings.addFirst(new PlanWarning(
                     PlanWarning.Type.UNKNOWN_PROFILE,
-                    application + " has no values for the profile " + to + " yet; check its spelling"));
+                    application + " has no values for the environment " + to + " yet; check its spelling"));
         }
         return new Draft(
                 result.changes(),

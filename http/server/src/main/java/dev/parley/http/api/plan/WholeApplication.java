@@ -48,7 +48,7 @@ final class WholeApplication {
         boolean keepsOld = body.flag("keep");
         if (!planning.isEmpty(application + "/") && !planning.isEmpty(newName + "/")) {
             throw Problem.of(
-                    ProblemType.NAME_TAKEN, "The application " + newName + " already exists, so choose another name.");
+                    ProblemType.NAME_TAKEN, "The service " + newName + " already exists, so choose another name.");
         }
         List<PlanWarning> warnings = checkAmbiguities(planning, application);
         UnaryOperator<String> renamed = path -> newName + path.substring(application.length());
@@ -77,8 +77,7 @@ final class WholeApplication {
         String name = Planning.application(body, field);
         if (name.equals(LayerNames.SHARED)) {
             throw Problem.field(
-                    body.pointer(field),
-                    "The name " + name + " is reserved for the layers that all applications share.");
+                    body.pointer(field), "The name " + name + " is reserved for the layers that all services share.");
         }
         planning.caller().require(Planning.toRead(name + "/"));
         // A roll-out that only adds entries would not conflict with the release, and would bring the application back.

@@ -53,17 +53,17 @@ final class ApplicationGateTest {
     void noRouteCanRemoveARequiredKey() {
         accepted(put("shop/_base/pool", "1"));
         long before = server.revision();
-        rejected("shop, profile default: url: required", put("shop/_schema", "{'required':['url']}"));
+        rejected("shop, environment default: url: required", put("shop/_schema", "{'required':['url']}"));
         accepted(put("shop/prod/url", "'u'"));
         accepted(put("shop/_schema", "{'required':['url']}"));
 
-        String cause = "shop, profile prod: url: required";
+        String cause = "shop, environment prod: url: required";
         String deletion = "{'path':'shop/prod/url','delete':true}";
         rejected(cause, server.delete("/v1/config/shop/prod/url"));
         rejected(cause, post("releases", "{'changes':[" + deletion + "]}"));
         rejected(cause, post("releases?dry_run=true", "{'changes':[" + deletion + "]}"));
         rejected(cause, rollOut(deletion));
-        rejected("to delete the profile", server.delete("/v1/config/shop/prod/url"));
+        rejected("to delete the environment", server.delete("/v1/config/shop/prod/url"));
         rejected(cause, post("rollbacks", "{'prefix':'shop/prod/','revision':" + before + "}"));
         accepted(post("rollbacks", "{'prefix':'shop/','revision':" + before + "}"));
     }
@@ -72,11 +72,11 @@ final class ApplicationGateTest {
     void onlyTheListedProfilesMustBeComplete() {
         accepted(put("shop/prod/url", "'u'"));
         accepted(put("shop/eu/zone", "'z'"));
-        rejected("profile eu: url", put("shop/_schema", "{'required':['url','zone']}"));
+        rejected("environment eu: url", put("shop/_schema", "{'required':['url','zone']}"));
         rejected("x-profiles must be", put("shop/_schema", "{'x-profiles':'prod'}"));
         rejected("not a valid JSON Schema", put("shop/_schema", "{'type':'nothing'}"));
         accepted(put("shop/_schema", "{'required':['url','zone'],'x-profiles':['prod,eu']}"));
-        rejected("profile prod,eu: zone", server.delete("/v1/config/shop/eu/zone"));
+        rejected("environment prod,eu: zone", server.delete("/v1/config/shop/eu/zone"));
     }
 
     @Test
@@ -86,8 +86,8 @@ final class ApplicationGateTest {
         accepted(rollOut("{'path':'shop/prod/x','value':1}"));
         accepted(rollOut("{'path':'shop/dev/x','delete':true}"));
 
-        rejected("profile prod, with roll-out", put("application/prod/y", "1"));
-        rejected("profile dev: ", put("shop/dev/y", "1"));
+        rejected("environment prod, with roll-out", put("application/prod/y", "1"));
+        rejected("environment dev: ", put("shop/dev/y", "1"));
         accepted(put("shop/test/y", "1"));
     }
 

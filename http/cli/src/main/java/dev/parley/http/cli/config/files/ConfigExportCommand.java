@@ -36,12 +36,12 @@ public final class ConfigExportCommand extends AskingCommand {
     Path directory = Path.of("");
 
     @Option(
-            names = "--app",
+            names = {"--service", "--app"},
             converter = OneLine.class,
             split = ",",
-            paramLabel = "<application>",
+            paramLabel = "<service>",
             description =
-                    "Export only these applications. The shared layers are the application named \"application\". Default: everything.")
+                    "Export only these services. For the shared layers, give the name \"application\". Default: everything.")
     List<String> applications = new ArrayList<>();
 
     @Option(
@@ -109,7 +109,7 @@ public final class ConfigExportCommand extends AskingCommand {
             return ReadableListing.get(endpoint, terminal, form, target, prefix, "");
         } catch (CommandFailure failure) {
             throw failure.type().equals("answer-too-large")
-                    ? failure.withAdvice("Name the applications to export with --app.")
+                    ? failure.withAdvice("Name the services to export with --service.")
                     : failure;
         }
     }

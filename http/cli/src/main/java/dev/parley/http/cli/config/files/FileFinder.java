@@ -83,7 +83,7 @@ final class FileFinder {
 
     /** @param levels how deep to search, and what the folders at each depth stand for */
     void addDirectory(Path directory, List<Level> levels, FileScope scope) throws IOException {
-        // With "--folders profile config/prod", the files for production would otherwise become those of every profile.
+        // With "--folders env config/prod", the files for production would otherwise go to every environment.
         if (search(directory, "", levels, scope) == 0 && !levels.isEmpty()) {
             throw new ConfigException(
                     directory + " has no subdirectory to read; with --folders, name the directory that contains the"
@@ -145,7 +145,7 @@ final class FileFinder {
         scope.suffixAfterMainStem(stem)
                 .filter(suffix -> !NO_PROFILE.matcher(suffix).matches())
                 .ifPresent(suffix ->
-                        warnings.accept(name + " is not read; if " + suffix + " is a profile, add it to --profiles"));
+                        warnings.accept(name + " is not read; if " + suffix + " is an environment, add it to --env"));
     }
 
     /** Tells {@code shop.env.bak} and {@code shop.env.example} from {@code shop.env.production}. */

@@ -76,7 +76,7 @@ public final class FileLayers {
             if (active.profiles().isEmpty()) {
                 layer.add(active.document().file(), active.document().values());
             } else {
-                diagnostics.warn("the document for the profile " + String.join(", ", active.profiles())
+                diagnostics.warn("the document for the environment " + String.join(", ", active.profiles())
                         + " is left out, because --to names a single prefix");
             }
         }
@@ -101,8 +101,8 @@ public final class FileLayers {
                 .filter(value -> PropertyNames.of(value.path()).equals("spring.application.name"))
                 .forEach(value -> warnings.accept(value.file().name() + " sets spring.application.name in "
                         + layer.prefix()
-                        + ", which all applications share; if the file belongs to one service, name that"
-                        + " service with --app"));
+                        + ", which all services share; if the file belongs to one service, name that"
+                        + " service with --service"));
     }
 
     private static Assigned assign(ConfigFile file, List<String> profiles) {
@@ -121,8 +121,8 @@ public final class FileLayers {
                         + ", and no rule says which one wins; "
                         + (other.directory().equals(each.file().directory())
                                 ? "merge them, or skip one with --exclude"
-                                : "if their directories are named after profiles or applications,"
-                                        + " pass the parent directory with --folders profile or --folders" + " app"));
+                                : "if their directories are named after environments or services,"
+                                        + " pass the parent directory with --folders env or --folders service"));
             }
         }
     }
@@ -141,8 +141,8 @@ public final class FileLayers {
                         && (applications.contains(other)
                                 || other.equals(LayerNames.SHARED)
                                 || profiles.stream().anyMatch(suffix::equalsIgnoreCase))) {
-                    warnings.accept(file.file().name() + " is read as the application " + name + "; if " + suffix
-                            + " is a profile of " + other + ", add it to --profiles");
+                    warnings.accept(file.file().name() + " is read as the service " + name + "; if " + suffix
+                            + " is an environment of " + other + ", add it to --env");
                     break;
                 }
             }
@@ -154,13 +154,13 @@ public final class FileLayers {
         String application = assigned.application();
         if (file.scope().application().isEmpty()
                 && (UNLIKELY_APPLICATION.matcher(application).matches() || profiles.contains(application))) {
-            warnings.accept(file.name() + " is read as the application " + application
-                    + "; to choose another application, add --app");
+            warnings.accept(file.name() + " is read as the service " + application
+                    + "; to choose another service, add --service");
         }
         String folder = String.valueOf(file.directory().getFileName());
         if (!assigned.isProfileFile() && file.scope().profile().isEmpty() && profiles.contains(folder)) {
-            warnings.accept(file.name() + " applies to every profile; if it is meant for " + folder
-                    + " only, pass the parent directory with --folders profile");
+            warnings.accept(file.name() + " applies to every environment; if it is meant for " + folder
+                    + " only, pass the parent directory with --folders env");
         }
     }
 

@@ -3,6 +3,7 @@ package dev.parley.http.cli.config.files;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.config.files.FileFinder.Level;
 import dev.parley.http.cli.config.files.format.FileFormat;
+import dev.parley.http.cli.shared.terminal.Aliases;
 import dev.parley.http.cli.shared.terminal.FileFailure;
 import dev.parley.http.cli.shared.terminal.OneLine;
 import dev.parley.http.node.config.ConfigException;
@@ -28,11 +29,11 @@ import picocli.CommandLine.Spec;
 /** The options of {@code plan} and {@code apply} that say which files go into which layers. */
 final class FileOptions {
     @Option(
-            names = {"--profiles", "--profile"},
+            names = {"--env", "--profiles", "--profile"},
             split = ",",
             converter = OneLine.class,
-            paramLabel = "<profile>",
-            description = "Recognize these comma-separated profiles at the end of file names. With prod,"
+            paramLabel = "<environment>",
+            description = "Recognize these comma-separated environments at the end of file names. With prod,"
                     + " orders-prod.yml holds the prod values of orders.")
     List<String> profiles = new ArrayList<>();
 
@@ -50,24 +51,24 @@ final class FileOptions {
 
     @Option(
             names = "--prune-layers",
-            description = "Delete the layers that no longer have a file, within the applications and profiles"
+            description = "Delete the layers that no longer have a file, within the services and environments"
                     + " being applied. Secrets are kept.")
     boolean pruneLayers;
 
     @Option(
-            names = "--app",
+            names = {"--service", "--app"},
             converter = OneLine.class,
-            paramLabel = "<application>",
+            paramLabel = "<service>",
             description = "Assign files with generic names, such as .env, appsettings.json, values.yaml and"
-                    + " application.yml, to this application.")
+                    + " application.yml, to this service.")
     Optional<String> application = Optional.empty();
 
     @Option(
             names = "--folders",
             converter = OneLine.class,
             paramLabel = "<layout>",
-            description = "Also read subdirectories, and interpret their names by this layout: app, profile,"
-                    + " app/profile or profile/app.")
+            description = "Also read subdirectories, and interpret their names by this layout: service, env,"
+                    + " service/env or env/service.")
     Optional<String> folders = Optional.empty();
 
     @Option(
@@ -175,7 +176,7 @@ final class FileOptions {
                 && application.isEmpty()
                 && format.isPresent()
                 && FileFormat.of(name).isEmpty()) {
-            throw usage(argument + " has no file name from which to derive a layer; add --app or --to");
+            throw usage(argument + " has no file name from which to derive a layer; add --service or --to");
         } else {
             finder.addNamed(argument, format.map(this::formatNamed), scope);
         }
@@ -185,7 +186,7 @@ final class FileOptions {
         return new ConfigException("found no file with entries in "
                 + arguments.stream().map(Path::toString).collect(Collectors.joining(", ")) + "; files must end in "
                 + FileFormat.extensions()
-                + " unless --format is given, .env files need --app or --to, and subdirectories need --folders");
+                + " unless --format is given, .env files need --service or --to, and subdirectories need --folders");
     }
 
     /** Only a directory shows that a file is absent. A command that names files may simply have left the others out. */
@@ -197,14 +198,17 @@ final class FileOptions {
         if (folders.isEmpty()) {
             return List.of();
         }
-        return switch (folders.get()) {
-            case "app" -> List.of(Level.APPLICATION);
-            case "profile" -> List.of(Level.PROFILE);
-            case "app/profile" -> List.of(Level.APPLICATION, Level.PROFILE);
-            case "profile/app" -> List.of(Level.PROFILE, Level.APPLICATION);
+        String layout = Stream.of(folders.get().split("/", -1))
+                .map(level -> Aliases.resolve(Aliases.Kind.FOLDER_LEVEL, level))
+                .collect(Collectors.joining("/"));
+        return switch (layout) {
+            case "service" -> List.of(Level.APPLICATION);
+            case "env" -> List.of(Level.PROFILE);
+            case "service/env" -> List.of(Level.APPLICATION, Level.PROFILE);
+            case "env/service" -> List.of(Level.PROFILE, Level.APPLICATION);
             default ->
                 throw usage(
-                        "--folders must be app, profile, app/profile or profile/app, but was '" + folders.get() + "'");
+                        "--folders must be service, env, service/env or env/service, but was '" + folders.get() + "'");
         };
     }
 
@@ -226,14 +230,14 @@ final class FileOptions {
     private void check() {
         for (String profile : profiles) {
             if (!LayerNames.isProfile(profile)) {
-                throw usage("a profile must be " + LayerNames.RULE + ", but was '" + profile + "'");
+                throw usage("an environment must be " + LayerNames.RULE + ", but was '" + profile + "'");
             }
         }
         if (application.isPresent() && !LayerNames.isApplication(application.get())) {
-            throw usage("--app must be " + LayerNames.RULE + ", but was '" + application.get() + "'");
+            throw usage("--service must be " + LayerNames.RULE + ", but was '" + application.get() + "'");
         }
         if (levels().contains(Level.APPLICATION) && application.isPresent()) {
-            throw usage("--app cannot be combined with --folders " + folders.orElseThrow());
+            throw usage("--service cannot be combined with --folders " + folders.orElseThrow());
         }
         if ((folders.isPresent() || !excludes.isEmpty()) && !namesOnlyDirectories()) {
             throw usage("with --folders or --exclude, every argument must be a directory");
@@ -241,14 +245,14 @@ final class FileOptions {
         if (format.isPresent() && arguments.stream().anyMatch(Files::isDirectory)) {
             throw usage("--format applies to files and pipes, and cannot be used with a directory");
         }
-        // "--app shop --profile prod -" reads as if the pipe went to prod, but its values would reach every profile.
+        // "--service shop --env prod -" reads as if the pipe went to prod, but its values would reach every profile.
         if (to.isEmpty()
                 && !profiles.isEmpty()
                 && format.isPresent()
                 && arguments.stream().anyMatch(argument -> FileFormat.of(FileFinder.name(argument))
                         .isEmpty())) {
             throw usage(
-                    "--profiles needs file names; to fill one profile from a pipe, use --to <application>/<profile>/");
+                    "--env needs file names; to fill one environment from a pipe, use --to <service>/<environment>/");
         }
         if (to.isPresent()) {
             checkSinglePrefix();
@@ -257,10 +261,10 @@ final class FileOptions {
 
     private void checkSinglePrefix() {
         if (!profiles.isEmpty()) {
-            throw usage("--to cannot be combined with --profiles");
+            throw usage("--to cannot be combined with --env");
         }
         if (application.isPresent() || pruneLayers) {
-            throw usage("--to cannot be combined with --app or --prune-layers");
+            throw usage("--to cannot be combined with --service or --prune-layers");
         }
         if (arguments.size() > 1 || Files.isDirectory(arguments.getFirst())) {
             throw usage("--to takes exactly one file");

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What a file's folders and {@code --app} say about its layer. The file's name supplies the rest. */
+/** What a file's folders and {@code --service} say about its layer. The file's name supplies the rest. */
 public record FileScope(Optional<String> application, Optional<String> profile) {
     static final FileScope NONE = new FileScope(Optional.empty(), Optional.empty());
 
@@ -80,19 +80,19 @@ public record FileScope(Optional<String> application, Optional<String> profile) 
     String destinationOf(String file, String stem, List<String> profiles) {
         if (!accepts(stem, profiles)) {
             throw new ConfigException(file + ": the file name does not say which layer of " + application.orElseThrow()
-                    + " it fills; add its profile to --profiles, or name a prefix with --to");
+                    + " it fills; add its environment to --env, or name a prefix with --to");
         }
         Stem parts = split(stem, profiles);
         String name = application.orElse(parts.base());
         if (!LayerNames.isApplication(name)) {
-            throw new ConfigException(file + ": the file name must begin with an application's name (" + LayerNames.RULE
-                    + "); name the application with --app, or a prefix with --to");
+            throw new ConfigException(file + ": the file name must begin with a service's name (" + LayerNames.RULE
+                    + "); name the service with --service, or a prefix with --to");
         }
         String ofFolder = profile.orElse(LayerNames.BASE);
         String ofName = parts.profile().orElse(ofFolder);
         if (!ofFolder.equals(LayerNames.BASE) && !ofFolder.equals(ofName)) {
-            throw new ConfigException(
-                    file + ": the directory is for the profile " + ofFolder + ", but the file name is for " + ofName);
+            throw new ConfigException(file + ": the directory is for the environment " + ofFolder
+                    + ", but the file name is for " + ofName);
         }
         return LayerNames.prefix(name, ofName);
     }

@@ -55,7 +55,7 @@ record FileSet(List<FileLayer> layers, Map<String, Schema> schemas, List<String>
         String application = LayerNames.applicationOf(layer);
         if (!LayerNames.profileOf(layer).equals(LayerNames.BASE)) {
             throw diagnostics.error(
-                    "a schema applies to all profiles; put " + application + ".schema.json beside the base file");
+                    "a schema applies to all environments; put " + application + ".schema.json beside the base file");
         }
         ObjectNode schema = file.format().parse(file.content(), diagnostics).stream()
                 .findFirst()

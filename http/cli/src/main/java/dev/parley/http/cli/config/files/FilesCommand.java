@@ -58,7 +58,7 @@ abstract class FilesCommand extends AskingCommand {
         if ((options.to.isPresent() || options.application.isPresent())
                 && !options.manifest().secrets().isEmpty()) {
             throw usageError(
-                    "--to and --app cannot be used with an export that was made with --open-secrets, because its secrets would be stored as plain text; apply it without these options, and then use parley config promote or parley app rename");
+                    "--to and --service cannot be used with an export that was made with --open-secrets, because its secrets would be stored as plain text; apply it without these options, and then use parley config promote or parley service rename");
         }
         var permissions = new OwnPermissions(this);
         var stored = new StoredEntries(
@@ -132,8 +132,8 @@ abstract class FilesCommand extends AskingCommand {
                 .toList();
         orphans.addAll(prefixes);
         if (!prefixes.isEmpty()) {
-            note("these applications are stored, but have no files: " + String.join(", ", prefixes)
-                    + "; to delete one, use parley app delete");
+            note("these services are stored, but have no files: " + String.join(", ", prefixes)
+                    + "; to delete one, use parley service delete");
         }
     }
 
@@ -240,7 +240,7 @@ abstract class FilesCommand extends AskingCommand {
                         plan.schemas().getFirst().wanted().file()
                                 + " can be applied once all nodes are upgraded; nothing was changed");
             }
-            warn("this node runs an older version of Parley, which cannot check the effect on applications");
+            warn("this node runs an older version of Parley, which cannot check the effect on services");
         }
     }
 

@@ -55,7 +55,7 @@ public record Obstacle(String type, String path, SuggestedStages stages) {
             case "permission-denied" ->
                 "you may not change " + shown + "; you need the permission "
                         + (ApplicationSchemas.describedBy(Key.of(path)).isPresent()
-                                ? "\"write schema\" on its application"
+                                ? "\"write schema\" on its service"
                                 : "\"write config\" on it");
             default -> "the change of " + shown + " would be refused (" + type + ")";
         };

@@ -199,7 +199,7 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
         Set<String> warnings = new LinkedHashSet<>(NodeWarnings.inBody(plan));
         if (json.path("instances_unknown").asBoolean()) {
             warnings.add(
-                    "a node did not list its instances, so the effect may lack combinations of profiles that they read");
+                    "a node did not list its instances, so the effect may lack combinations of environments that they read");
         }
         for (JsonNode affected : json.path("affected")) {
             for (JsonNode problem : affected.path("problems")) {
@@ -216,7 +216,7 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
     }
 
     static String undeliverable(String application, String profile, String problem) {
-        return application + ", profile " + profile + ", cannot be delivered as variables: " + problem;
+        return application + ", environment " + profile + ", cannot be delivered as variables: " + problem;
     }
 
     /** Names the new variables of env files that a program does not always get under the same name. */

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 record UnfilledLayer(String prefix, boolean isCovered) {
     /**
      * @param stored the prefixes of all stored layers
-     * @param listed the profiles of {@code --profiles}
+     * @param listed the profiles of {@code --env}
      * @param isComplete whether the command read whole directories, rather than single files
      */
     static List<UnfilledLayer> among(List<String> stored, FileSet files, List<String> listed, boolean isComplete) {
@@ -45,6 +45,6 @@ record UnfilledLayer(String prefix, boolean isCovered) {
         return prefix + " is stored, but has no file; "
                 + (isCovered
                         ? "--prune-layers deletes it"
-                        : "--prune-layers deletes it only if the files name its application and --profiles lists its profile");
+                        : "--prune-layers deletes it only if the files name its service and --env lists its environment");
     }
 }

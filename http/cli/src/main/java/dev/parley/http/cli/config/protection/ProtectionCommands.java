@@ -69,8 +69,8 @@ public final class ProtectionCommands {
 
     @Command(
             name = "protect",
-            description = "Requires approvals or a roll-out for every change to a profile or prefix. Replaces"
-                    + " any existing protection of that profile or prefix.")
+            description = "Requires approvals or a roll-out for every change to an environment or prefix. Replaces"
+                    + " any existing protection of that environment or prefix.")
     static final class Protect extends ScopedCommand {
         @Option(
                 names = "--approvals",
@@ -138,7 +138,7 @@ public final class ProtectionCommands {
         }
     }
 
-    @Command(name = "unprotect", description = "Removes the protection of a profile or prefix.")
+    @Command(name = "unprotect", description = "Removes the protection of an environment or prefix.")
     static final class Unprotect extends ScopedCommand {
         @Override
         public void run() {
@@ -147,7 +147,7 @@ public final class ProtectionCommands {
         }
     }
 
-    @Command(name = "protections", description = "Lists the protected profiles and prefixes, and their rules.")
+    @Command(name = "protections", description = "Lists the protected environments and prefixes, and their rules.")
     static final class ListProtections extends AskingCommand {
         @Override
         public void run() {
@@ -167,7 +167,7 @@ public final class ProtectionCommands {
         }
     }
 
-    @Command(name = "freeze", description = "Blocks all changes to a profile or prefix, and pauses its roll-outs.")
+    @Command(name = "freeze", description = "Blocks all changes to an environment or prefix, and pauses its roll-outs.")
     static final class Freeze extends ScopedCommand {
         @Option(
                 names = "--comment",
@@ -187,7 +187,7 @@ public final class ProtectionCommands {
     @Command(
             name = "unfreeze",
             description =
-                    "Lifts the freeze on a profile or prefix. Paused roll-outs stay paused until you run parley config"
+                    "Lifts the freeze on an environment or prefix. Paused roll-outs stay paused until you run parley config"
                             + " rollout continue.")
     static final class Unfreeze extends ScopedCommand {
         @Override
@@ -225,7 +225,7 @@ public final class ProtectionCommands {
         }
     }
 
-    @Command(name = "freezes", description = "Lists the frozen profiles and prefixes.")
+    @Command(name = "freezes", description = "Lists the frozen environments and prefixes.")
     static final class ListFreezes extends AskingCommand {
         @Override
         public void run() {

@@ -21,11 +21,11 @@ import picocli.CommandLine.Option;
 /** The part of the configuration that a protection or a freeze covers: some profiles, or one prefix. */
 final class ScopeOptions {
     @Option(
-            names = {"--profile", "--profiles"},
+            names = {"--env", "--profile", "--profiles"},
             converter = OneLine.class,
             split = ",",
-            paramLabel = "<profile>",
-            description = "Select these profiles in all applications, including the base layers and schemas that they"
+            paramLabel = "<environment>",
+            description = "Select these environments in all services, including the base layers and schemas that they"
                     + " depend on.")
     private List<String> profiles = new ArrayList<>();
 
@@ -37,7 +37,7 @@ final class ScopeOptions {
 
     String query() {
         if (profiles.isEmpty() == prefix.isEmpty()) {
-            throw new CommandFailure(ExitCode.USAGE, "specify either --profile or --prefix");
+            throw new CommandFailure(ExitCode.USAGE, "specify either --env or --prefix");
         }
         return prefix.map(text -> "?prefix=" + Percent.encode(text))
                 .orElseGet(() -> "?profiles=" + Percent.encode(String.join(",", profiles)));
@@ -82,7 +82,7 @@ final class ScopeOptions {
         }
         return profiles.stream()
                 .filter(profile -> !known.contains(profile))
-                .map(profile -> "no application has the profile " + profile + " yet; check its spelling")
+                .map(profile -> "no service has the environment " + profile + " yet; check its spelling")
                 .toList();
     }
 
@@ -92,8 +92,8 @@ final class ScopeOptions {
         }
         String layer = prefix.endsWith("/") ? prefix : prefix + "/";
         if (LayerNames.isLayer(layer) && !LayerNames.profileOf(layer).equals(LayerNames.BASE)) {
-            return List.of("an application that reads " + layer
-                    + " can still be changed through its base and shared layers; --profile "
+            return List.of("a service that reads " + layer
+                    + " can still be changed through its base and shared layers; --env "
                     + LayerNames.profileOf(layer) + " covers those too");
         }
         return List.of();

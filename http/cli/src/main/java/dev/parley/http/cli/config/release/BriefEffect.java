@@ -33,14 +33,14 @@ final class BriefEffect {
                     && effect.path("affected")
                             .valueStream()
                             .allMatch(each -> each.path("differences").asInt() == 0);
-            return isUnaffected ? List.of("every application keeps its values") : List.of();
+            return isUnaffected ? List.of("every service keeps its values") : List.of();
         }
         List<String> lines = new ArrayList<>();
         for (var group : Iterables.limit(readersByValues.entrySet(), LINES_MAX)) {
             lines.add(readers(group.getValue()) + ": " + group.getKey());
         }
         if (readersByValues.size() > LINES_MAX) {
-            lines.add(lines.removeLast() + "; other profiles change too");
+            lines.add(lines.removeLast() + "; other environments change too");
         }
         return lines;
     }

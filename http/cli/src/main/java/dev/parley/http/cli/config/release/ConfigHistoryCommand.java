@@ -43,18 +43,18 @@ public final class ConfigHistoryCommand extends AskingCommand {
     Optional<String> since = Optional.empty();
 
     @Option(
-            names = "--app",
+            names = {"--service", "--app"},
             converter = OneLine.class,
-            paramLabel = "<application>",
-            description = "Print the changes to this application and to the shared layers that it inherits.")
+            paramLabel = "<service>",
+            description = "Print the changes to this service and to the shared layers that it inherits.")
     Optional<String> application = Optional.empty();
 
     @Option(
-            names = {"--profile", "--profiles"},
+            names = {"--env", "--profile", "--profiles"},
             converter = OneLine.class,
             split = ",",
-            paramLabel = "<profile>",
-            description = "With --app, print only the changes to the layers that these profiles read.")
+            paramLabel = "<environment>",
+            description = "With --service, print only the changes to the layers that these environments read.")
     List<String> profiles = new ArrayList<>();
 
     @Parameters(
@@ -96,12 +96,12 @@ public final class ConfigHistoryCommand extends AskingCommand {
     private List<String> prefixes() {
         if (application.isEmpty()) {
             if (!profiles.isEmpty()) {
-                throw new CommandFailure(ExitCode.USAGE, "--profile requires --app");
+                throw new CommandFailure(ExitCode.USAGE, "--env requires --service");
             }
             return List.of(prefix);
         }
         if (!prefix.isEmpty()) {
-            throw new CommandFailure(ExitCode.USAGE, "give either a prefix or --app, not both");
+            throw new CommandFailure(ExitCode.USAGE, "give either a prefix or --service, not both");
         }
         PlannedCommand.requireApplication(application.get());
         return profiles.isEmpty()

@@ -140,8 +140,7 @@ public abstract class PlannedCommand extends AskingCommand {
     protected static void requireApplication(String name) {
         if (!LayerNames.isApplication(name)) {
             throw new CommandFailure(
-                    ExitCode.USAGE,
-                    "the name of an application must be " + LayerNames.RULE + ", but was '" + name + "'");
+                    ExitCode.USAGE, "the name of a service must be " + LayerNames.RULE + ", but was '" + name + "'");
         }
     }
 }

@@ -17,9 +17,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "promote",
         description =
-                "Copies values from one profile of an application to another. Prints the revision of the release, or the id of the roll-out or review.")
+                "Copies values from one environment of a service to another. Prints the revision of the release, or the id of the roll-out or review.")
 public final class PromoteCommand extends PlannedCommand {
-    @Parameters(index = "0", paramLabel = "<application>", description = "The application, such as orders.")
+    @Parameters(index = "0", paramLabel = "<service>", description = "The service, such as orders.")
     String application = "";
 
     @Parameters(
@@ -33,21 +33,21 @@ public final class PromoteCommand extends PlannedCommand {
             names = "--from",
             required = true,
             converter = OneLine.class,
-            paramLabel = "<profile>",
-            description = "Copy from this profile, such as staging.")
+            paramLabel = "<environment>",
+            description = "Copy from this environment, such as staging.")
     String from = "";
 
     @Option(
             names = "--to",
             required = true,
             converter = OneLine.class,
-            paramLabel = "<profile>",
-            description = "Copy to this profile, such as prod.")
+            paramLabel = "<environment>",
+            description = "Copy to this environment, such as prod.")
     String to = "";
 
     @Option(
             names = "--all",
-            description = "Copy all values that the application sets for the source profile, except secrets.")
+            description = "Copy all values that the service sets for the source environment, except secrets.")
     boolean all;
 
     @Override
@@ -69,7 +69,7 @@ public final class PromoteCommand extends PlannedCommand {
     private CommandFailure withAdvice(CommandFailure failure) {
         if (failure.problem().path("field").asText().equals("/promote/names")) {
             return failure.withAdvice(
-                    "To list the names, run: parley config explain " + application + " --profile " + from);
+                    "To list the names, run: parley config explain " + application + " --env " + from);
         }
         return UnsealOption.isRefusal(failure)
                 ? failure.withAdvice("To change a secret, use parley config set --secret.")
@@ -80,7 +80,7 @@ public final class PromoteCommand extends PlannedCommand {
         requireApplication(application);
         if (!LayerNames.isProfile(from) || !LayerNames.isProfile(to) || from.equals(to)) {
             throw new CommandFailure(
-                    ExitCode.USAGE, "--from and --to must name two different profiles, such as staging and prod");
+                    ExitCode.USAGE, "--from and --to must name two different environments, such as staging and prod");
         }
         if (names.isEmpty() && !all) {
             throw new CommandFailure(

@@ -35,7 +35,7 @@ abstract class RevertingCommand extends PlannedCommand {
         if (plan.warning("not-restored").isPresent()) {
             note(
                     "left to do: store what is missing again with parley config schema set and parley config protect; a lost user needs"
-                            + " an administrator, who runs parley app new and gives the instances the new token");
+                            + " an administrator, who runs parley service new and gives the instances the new token");
         }
     }
 }

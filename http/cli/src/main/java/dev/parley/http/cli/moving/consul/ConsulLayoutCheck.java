@@ -37,9 +37,9 @@ final class ConsulLayoutCheck {
             layout = given.withProfiles(profilesOf(new ConsulLayoutCheck(given, entries)
                     .suspects(given.separator().get())));
             if (USUAL_SEPARATORS.contains(given.separator().get())) {
-                warnings.accept("the separator also occurs within names, so the profiles were guessed: "
+                warnings.accept("the separator also occurs within names, so the environments were guessed: "
                         + (layout.profiles().isEmpty() ? "none" : String.join(", ", layout.profiles()))
-                        + "; if that is wrong or incomplete, list them with --profiles");
+                        + "; if that is wrong or incomplete, list them with --env");
             }
         }
         var check = new ConsulLayoutCheck(layout, entries);
@@ -66,17 +66,16 @@ final class ConsulLayoutCheck {
                 suspects.stream().map(suspect -> suspect.placed().entry()).toList());
         String profiles = String.join(",", profilesOf(suspects));
         String advice = layout.separator().isPresent()
-                ? "add " + profiles + " to --profiles"
-                : "add --profile-separator " + separator + " --profiles " + profiles;
+                ? "add " + profiles + " to --env"
+                : "add --env-separator " + separator + " --env " + profiles;
         if (separator.equals("/")
                 && suspects.stream()
                         .anyMatch(suspect -> IS_ENVIRONMENT.test(suspect.profile()) && isDocument(suspect.placed()))) {
-            throw new ConfigException(
-                    "nothing was written, because every environment could read " + keys + " of single environments; "
-                            + advice + ", or use --profile-separator , if these are ordinary values");
+            throw new ConfigException("nothing was written, because every environment could read " + keys
+                    + " of single environments; " + advice + ", or use --env-separator , if these are ordinary values");
         }
-        warnings.accept(keys + " may belong to profiles, but went into "
-                + (separator.equals("/") ? "base layers, which every environment reads" : "separate applications")
+        warnings.accept(keys + " may belong to environments, but went into "
+                + (separator.equals("/") ? "base layers, which every environment reads" : "separate services")
                 + "; if so, " + advice);
     }
 
@@ -99,7 +98,7 @@ final class ConsulLayoutCheck {
                 .sorted()
                 .findFirst()
                 .ifPresent(context -> warnings.accept(
-                        context + " is read as an application; if it is an environment, import it alone with --prefix "
+                        context + " is read as a service; if it is an environment, import it alone with --prefix "
                                 + layout.prefix() + context + "/, and rename the directories " + LayerNames.BASE
                                 + " to " + context));
     }

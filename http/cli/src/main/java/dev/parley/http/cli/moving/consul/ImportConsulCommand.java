@@ -54,18 +54,18 @@ public final class ImportConsulCommand extends AskingCommand {
     Optional<Path> directory = Optional.empty();
 
     @Option(
-            names = "--profile-separator",
+            names = {"--env-separator", "--profile-separator"},
             paramLabel = "<text>",
             description =
-                    "With --to-files, what separates an application from a profile, such as - or /. Commas and colons always do.")
+                    "With --to-files, what separates a service from an environment, such as - or /. Commas and colons always do.")
     Optional<String> separator = Optional.empty();
 
     @Option(
-            names = "--profiles",
+            names = {"--env", "--profiles"},
             split = ",",
-            paramLabel = "<profile>",
+            paramLabel = "<environment>",
             description =
-                    "The comma-separated profiles that may follow --profile-separator. Default: guessed from the keys.")
+                    "The comma-separated environments that may follow --env-separator. Default: guessed from the keys.")
     List<String> profiles = new ArrayList<>();
 
     @Option(
@@ -78,7 +78,7 @@ public final class ImportConsulCommand extends AskingCommand {
     @Option(
             names = "--default-context",
             paramLabel = "<name>",
-            description = "With --to-files, the folder that all applications read. Default: application.")
+            description = "With --to-files, the folder that all services read. Default: application.")
     Optional<String> defaultContext = Optional.empty();
 
     private final ObjectNode result = Endpoint.JSON.createObjectNode();
@@ -119,16 +119,16 @@ public final class ImportConsulCommand extends AskingCommand {
             throw usageError("--replace cannot be combined with --to-files");
         }
         if (directory.isEmpty() && (separator.isPresent() || !dataKeys.isEmpty() || defaultContext.isPresent())) {
-            throw usageError("--profile-separator, --data-key and --default-context need --to-files");
+            throw usageError("--env-separator, --data-key and --default-context need --to-files");
         }
         if (separator.filter(text -> !text.matches("/|[^/]+")).isPresent()) {
-            throw usageError("--profile-separator must be one slash, or other characters than slashes");
+            throw usageError("--env-separator must be one slash, or other characters than slashes");
         }
         if (!profiles.isEmpty() && separator.isEmpty()) {
-            throw usageError("--profiles needs --profile-separator");
+            throw usageError("--env needs --env-separator");
         }
         if (!profiles.stream().allMatch(LayerNames::isProfile)) {
-            throw usageError("each of --profiles must be " + LayerNames.RULE);
+            throw usageError("each of --env must be " + LayerNames.RULE);
         }
     }
 

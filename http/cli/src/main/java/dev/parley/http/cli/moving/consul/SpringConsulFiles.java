@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Turns the keys that Spring Cloud Consul reads into files for {@code parley config apply --folders app/profile}. Does no I/O.
+ * Turns the keys that Spring Cloud Consul reads into files for {@code parley config apply --folders service/env}. Does no I/O.
  *
  * <p>Spring's client is told how the keys are formatted, and applications that share a Consul may differ in that. The format is therefore
  * recognized for each folder: {@code orders,prod/db/pool} is a property, {@code orders,prod/data} may hold a whole YAML or properties
@@ -67,13 +67,13 @@ final class SpringConsulFiles {
                 .map(file -> file.substring(file.indexOf('/') + 1, file.lastIndexOf('/')))
                 .distinct()
                 .toList();
-        String folders = profiles.isEmpty() ? "" : " --folders app/profile";
+        String folders = profiles.isEmpty() ? "" : " --folders service/env";
         if (files.stream().anyMatch(file -> !file.contains("/"))) {
-            return folders + " --profiles <all profiles, separated by commas>";
+            return folders + " --env <all environments, separated by commas>";
         }
         // Unless they are listed as profiles, folders with these names apply to every profile.
         return profiles.contains("base") || profiles.contains("common")
-                ? folders + " --profiles "
+                ? folders + " --env "
                         + profiles.stream().filter(LayerNames::isProfile).collect(Collectors.joining(","))
                 : folders;
     }
@@ -110,8 +110,8 @@ final class SpringConsulFiles {
                 || !placed.profile().map(LayerNames::isProfile).orElse(true)) {
             throw error(
                     entry,
-                    "the names of an application and a profile must be " + LayerNames.RULE
-                            + "; name any other character between them with --profile-separator");
+                    "the names of a service and an environment must be " + LayerNames.RULE
+                            + "; name any other character between them with --env-separator");
         }
         String layer = LayerNames.prefix(application.get(), placed.profile().orElse(LayerNames.BASE));
         ConsulEntry other = folders.computeIfAbsent(layer, unused -> new TreeMap<>())
@@ -130,7 +130,7 @@ final class SpringConsulFiles {
                 .toList();
         if (documents.size() > 1) {
             throw new ConfigException(ConsulEntry.summary(documents) + " would fill " + layer
-                    + ", but an application reads only one data key; remove the others");
+                    + ", but a service reads only one data key; remove the others");
         }
         Map<String, JsonNode> values = new TreeMap<>();
         layers.put(layer, values);
@@ -193,7 +193,7 @@ final class SpringConsulFiles {
         if (!repeated.isEmpty()) {
             addProperties(own, repeated);
             warnings.accept(own + PROPERTIES_FILE + " repeats " + String.join(", ", repeated.keySet())
-                    + " from the application's base layer, because in Parley " + shared + " overrides that layer");
+                    + " from the service's base layer, because in Parley " + shared + " overrides that layer");
         }
     }
 

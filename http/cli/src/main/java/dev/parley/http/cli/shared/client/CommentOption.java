@@ -17,7 +17,7 @@ public final class CommentOption {
             "parley access observe",
             "parley access enforce",
             "parley admin",
-            "parley app new",
+            "parley service new",
             "parley config protect",
             "parley config unprotect",
             "parley config unfreeze",

@@ -28,13 +28,13 @@ public record MissingLayers(boolean lacksApplication, List<String> profiles) {
     /** @param requested the profiles of the read */
     public List<String> warnings(String application, List<String> requested) {
         if (lacksApplication) {
-            return List.of("the application " + application + " has no entries in " + LayerNames.BASE + " or "
+            return List.of("the service " + application + " has no entries in " + LayerNames.BASE + " or "
                     + (requested.isEmpty() ? LayerNames.DEFAULT : String.join(" or ", requested))
                     + "; check the spelling");
         }
         return profiles.stream()
                 .map(profile ->
-                        "the profile " + profile + " has no entries for " + application + "; check the spelling")
+                        "the environment " + profile + " has no entries for " + application + "; check the spelling")
                 .toList();
     }
 }

@@ -10,11 +10,11 @@ import picocli.CommandLine.Option;
 /** The option that selects the profiles of an application. */
 public final class ProfileOption {
     @Option(
-            names = {"--profile", "--profiles"},
+            names = {"--env", "--profile", "--profiles"},
             converter = OneLine.class,
             split = ",",
-            paramLabel = "<profile>",
-            description = "The active profiles, separated by commas. Later profiles override earlier ones.")
+            paramLabel = "<environment>",
+            description = "The active environments, separated by commas. Later environments override earlier ones.")
     List<String> profiles = new ArrayList<>();
 
     public List<String> profiles() {

@@ -20,7 +20,7 @@ public final class RolloutOptions {
             converter = OneLine.class,
             paramLabel = "<instances:time>",
             description = "Add a roll-out stage, with the instances that get the change and the stage's duration."
-                    + " Select a number of instances of each application and profile, a percentage, or labels, as in"
+                    + " Select a number of instances of each service and environment, a percentage, or labels, as in"
                     + " 1:10m, 5%%:10m, zone=a:30m or 1,zone=b:1h. Repeat the flag for each stage.")
     private List<String> stages = new ArrayList<>();
 

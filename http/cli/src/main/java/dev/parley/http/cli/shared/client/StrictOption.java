@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 public final class StrictOption {
     @Option(
             names = "--strict",
-            description = "Change nothing if the change would drop values, change a type, miss its application or be"
+            description = "Change nothing if the change would drop values, change a type, miss its service or be"
                     + " misread by Spring, or if that cannot be checked.")
     private boolean isGiven;
 

@@ -13,7 +13,7 @@ public final class UntriedOption {
             converter = OneLine.class,
             paramLabel = "<target>",
             description = "Accept that this target gets the change although no instance can try it: orders/prod,"
-                    + " orders for all of its profiles, or paths. Requires the right to approve or skip a review."
+                    + " orders for all of its environments, or paths. Requires the right to approve or skip a review."
                     + " Repeat the flag for each target.")
     private List<String> names = new ArrayList<>();
 

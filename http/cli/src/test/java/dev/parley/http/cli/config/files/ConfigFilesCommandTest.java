@@ -373,7 +373,7 @@ final class ConfigFilesCommandTest {
         write("a.schema.json", "{\"required\":[\"url\"]}");
         write("a-dev.yml", "url: d");
         write("a-prod.yml", "pool: 1");
-        failsWithoutAChange(1, "a-prod.yml: url: a, profile prod: url: required", apply);
+        failsWithoutAChange(1, "a-prod.yml: url: a, environment prod: url: required", apply);
         write("a-prod.yml", "url: p");
         String revision = (server.revision() + 2) + "\n";
         assertEquals(revision, succeeds(apply));
@@ -424,7 +424,7 @@ final class ConfigFilesCommandTest {
         failsWithoutAChange(64, "--to takes exactly one file", "apply", all, "--to", "x/");
         failsWithoutAChange(64, "--prune cannot be combined with --to /", "apply", file, "--to", "/", "--prune");
         failsWithoutAChange(64, "--prune cannot be combined with --to /", "apply", file, "--to", "", "--prune");
-        failsWithoutAChange(64, "a profile must be", "apply", file, "--profiles", "a/b");
+        failsWithoutAChange(64, "an environment must be", "apply", file, "--profiles", "a/b");
         failsWithoutAChange(64, "require --stage", "apply", file, "--silent", "1");
         failsWithoutAChange(64, "--stage must have the form", "apply", file, "--stage", "5%");
         failsWithoutAChange(64, "c.env: the path", "apply", write("c.env", "K".repeat(1_024) + "=1"));

@@ -56,7 +56,7 @@ final class FileLayersTest {
                         file("orders-dev.toml", "")));
         assertEquals(
                 List.of(
-                        "orders-dev.toml is read as the application orders-dev; if dev is a profile of orders, add it to --profiles"),
+                        "orders-dev.toml is read as the service orders-dev; if dev is an environment of orders, add it to --env"),
                 warnings);
     }
 
@@ -175,7 +175,7 @@ final class FileLayersTest {
                 layer.entries().toString());
         assertEquals(2, warnings.size(), warnings::toString);
         assertTrue(warnings.get(0).contains("k is encrypted for Spring Cloud Config"), warnings::toString);
-        assertTrue(warnings.get(1).contains("the document for the profile dev is left out"), warnings::toString);
+        assertTrue(warnings.get(1).contains("the document for the environment dev is left out"), warnings::toString);
     }
 
     @ParameterizedTest
@@ -186,8 +186,8 @@ final class FileLayersTest {
         a.yml        ; spring.config.activate.on-profile: []        ; a profile in spring.config.activate.on-profile must be
         a.yml        ; spring: {profiles: "dev,!eu"}                ; the profile expression dev, !eu
         a-prod.yml   ; spring.config.activate.on-profile: dev       ; a document for dev in the file of prod
-        a b.yml      ; k: 1                                         ; the file name must begin with an application
-        .env         ; K=1                                          ; the file name must begin with an application
+        a b.yml      ; k: 1                                         ; the file name must begin with a service
+        .env         ; K=1                                          ; the file name must begin with a service
         a.json       ; {"k": "\\ud800"}                             ; k contains half of a surrogate pair
         """)
     void whatNoLayerCanExpressIsRefused(String name, String text, String cause) {

@@ -98,17 +98,17 @@ final class FileOptionsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         dev/a.yml eu/a.yml        | ./dev ./eu                              | eu/a.yml would both fill a/_base/
-        dev/a.yml eu/a.json       | ./dev ./eu                              | --folders profile
+        dev/a.yml eu/a.json       | ./dev ./eu                              | --folders env
         a-eu.yml a.eu.json        | ./ --profiles eu                        | would both fill a/eu/
         .env application.yml      | ./ --app a                              | would both fill a/_base/
-        eu/a-dev.yml              | ./ --folders profile --profiles eu,dev  | the directory is for the profile eu
+        eu/a-dev.yml              | ./ --folders profile --profiles eu,dev  | the directory is for the environment eu
         eu/a.yml                  | ./eu --folders profile                  | has no subdirectory to read
-        eu/a.yml                  | ./ --folders env                        | --folders must be
-        .env.eu                   | ./.env.eu --app a                       | add its profile to --profiles
-        a-eu.schema.json          | ./ --profiles eu                        | a schema applies to all profiles
+        eu/a.yml                  | ./ --folders team                       | --folders must be
+        .env.eu                   | ./.env.eu --app a                       | add its environment to --env
+        a-eu.schema.json          | ./ --profiles eu                        | a schema applies to all environments
         a.yml                     | - --to a                                | name the format of a pipe
-        a.yml                     | - --format env                          | add --app or --to
-        a.yml                     | - --format env --app a --profile eu     | to fill one profile from a pipe
+        a.yml                     | - --format env                          | add --service or --to
+        a.yml                     | - --format env --app a --profile eu     | to fill one environment from a pipe
         a.yml                     | - --format xml --to a                   | --format must be
         """)
     void anAmbiguousLayoutIsRefused(String files, String line, String cause) throws IOException {
@@ -119,11 +119,11 @@ final class FileOptionsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        a.json a.Live.json | ./                 | if Live is a profile of a
-        a.Live.json        | ./ --profiles live | if Live is a profile of a
+        a.json a.Live.json | ./                 | if Live is an environment of a
+        a.Live.json        | ./ --profiles live | if Live is an environment of a
         .env .env.live     | ./ --app a         | .env.live is not read
-        appsettings.json   | ./                 | another application, add --app
-        eu/a.yml           | ./eu --profiles eu | a.yml applies to every profile
+        appsettings.json   | ./                 | another service, add --service
+        eu/a.yml           | ./eu --profiles eu | a.yml applies to every environment
         """)
     void aLikelyMistakeGetsAWarning(String files, String line, String warning) throws IOException {
         create(files);

@@ -367,7 +367,7 @@ final class ProtectionCommandsTest {
 
     @Test
     void mistakesAreRefusedOrWarnedOf() {
-        node.run("admin", "config protect").assertFails(ExitCode.USAGE, "either --profile or --prefix");
+        node.run("admin", "config protect").assertFails(ExitCode.USAGE, "either --env or --prefix");
         node.run("admin", "config set a 1 --review --emergency x").assertFails(ExitCode.USAGE, "cannot be combined");
         node.run("admin", "config set a 1}2 --review").assertFails(ExitCode.FAILED, "must be JSON");
         node.run("admin", "config delete orders/prod/po --review").assertFails(ExitCode.FAILED, "nothing to delete");
@@ -379,9 +379,9 @@ final class ProtectionCommandsTest {
                 .assertFails(ExitCode.USAGE, "requires --staged");
         node.run("admin", "config secrets --review").assertFails(ExitCode.USAGE, "require --reseal");
         assertContains(
-                "no application has the profile prd", node.output("admin", "config protect --profile prd --json"));
+                "no service has the environment prd", node.output("admin", "config protect --profile prd --json"));
         assertContains(
-                "--profile prod covers those too", node.output("admin", "config freeze --prefix orders/prod/ --json"));
+                "--env prod covers those too", node.output("admin", "config freeze --prefix orders/prod/ --json"));
     }
 
     @Test
@@ -398,7 +398,7 @@ final class ProtectionCommandsTest {
     private List<String> unprotectedProfiles() {
         CommandRun doctor = node.run("admin", "doctor");
         doctor.exitCode();
-        return Pattern.compile("the profile (\\w+) is not protected")
+        return Pattern.compile("the environment (\\w+) is not protected")
                 .matcher(doctor.outputSoFar())
                 .results()
                 .map(match -> match.group(1))

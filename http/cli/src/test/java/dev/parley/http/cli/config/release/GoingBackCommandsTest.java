@@ -191,7 +191,7 @@ final class GoingBackCommandsTest {
                 "the protection of shop/live/",
                 "the role app-shop.live",
                 "the user shop.live",
-                "parley app new",
+                "parley service new",
                 removal.contains("rename") ? "store has no entries afterwards, but keeps" : "");
         assertEquals("20", admin("config get shop/live/pool"));
     }

@@ -69,7 +69,7 @@ final class ReleaseCommandsTest {
                 admin(PROMOTE + "timeout --plan").lines().findFirst().orElseThrow());
         node.run("admin", PROMOTE.strip()).assertFails(ExitCode.USAGE, "--all");
         assertRefused("admin", PROMOTE + "timeout tiemout", "no value or section named tiemout");
-        assertRefused("admin", PROMOTE.replace("test", "tset") + "timeout", "no values for the profile tset");
+        assertRefused("admin", PROMOTE.replace("test", "tset") + "timeout", "no values for the environment tset");
 
         String revision = admin(PROMOTE + "db/pool hosts");
 
@@ -181,7 +181,7 @@ final class ReleaseCommandsTest {
                 .assertFails(ExitCode.OK, "shpo (live): n (not set) -> 1");
         CommandRun correct = node.runAtTerminal("dev", "config set shop/live/n 1", "");
         assertEquals(
-                "changed shop/live/n in revision " + correct.output() + "every application keeps its values\n",
+                "changed shop/live/n in revision " + correct.output() + "every service keeps its values\n",
                 correct.errors());
 
         node.addLimitedUser("writer", "write config shop/*");

@@ -206,13 +206,13 @@ final class ImportConsulCommandTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            orders/prod/data     | --profile-separator /                       | orders/prod
-            orders/eu/data       | --profile-separator /                       | orders/eu
-            orders/prod          | --profile-separator /                       | orders/prod
-            shop-api-prod/data   | --profile-separator -                       | shop-api/prod
-            shop-api/data        | --profile-separator -                       | shop-api/_base
-            shop-prod-eu/data    | --profile-separator - --profiles eu,prod-eu | shop/prod-eu
-            shop@eu/data         | --profile-separator @                       | shop/eu
+            orders/prod/data     | --env-separator /                       | orders/prod
+            orders/eu/data       | --env-separator /                       | orders/eu
+            orders/prod          | --env-separator /                       | orders/prod
+            shop-api-prod/data   | --env-separator -                       | shop-api/prod
+            shop-api/data        | --env-separator -                       | shop-api/_base
+            shop-prod-eu/data    | --env-separator - --env eu,prod-eu | shop/prod-eu
+            shop@eu/data         | --env-separator @                       | shop/eu
             shop:dev/settings    | --data-key data --data-key settings         | shop/dev
             apps::dev/data       | --default-context apps                      | application/dev
             """)
@@ -225,9 +225,9 @@ final class ImportConsulCommandTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            shop-prod/data       | a: 1  | --profile-separator - --profiles prod
-            application_eu/pool  | 1     | --profile-separator _ --profiles eu
-            shop/prod/db/pool    | 1     | --profile-separator / --profiles prod
+            shop-prod/data       | a: 1  | --env-separator - --env prod
+            application_eu/pool  | 1     | --env-separator _ --env eu
+            shop/prod/db/pool    | 1     | --env-separator / --env prod
             shop/settings        | a.b=1 | --data-key "settings"
             prod/shop/data       | a: 1  | --prefix config/prod/
             """)
@@ -242,13 +242,12 @@ final class ImportConsulCommandTest {
         add("config/orders/prod/data", "password=b");
         Path files = directory.resolve("files");
         String command = "import consul --to-files " + files;
-        run(command).assertFails(ExitCode.USAGE, "--profile-separator / --profiles dev,prod");
-        run(command + " --profile-separator / --profiles dev,prd")
-                .assertFails(ExitCode.USAGE, "add prod to --profiles");
+        run(command).assertFails(ExitCode.USAGE, "--env-separator / --env dev,prod");
+        run(command + " --env-separator / --env dev,prd").assertFails(ExitCode.USAGE, "add prod to --env");
         assertFalse(Files.exists(files));
         assertEquals(
                 "orders/_base/application.properties\n",
-                run(command + " --profile-separator ,").output());
+                run(command + " --env-separator ,").output());
     }
 
     @Test
