@@ -51,9 +51,8 @@ final class CommandExit {
         };
     }
 
-    /** For programs an object, for people a sentence. */
     private static int tell(Terminal terminal, CommandFailure failure, boolean isJson) {
-        terminal.err().println(isJson ? failure.problem() : "parley: " + failure.getMessage());
+        failure.printTo(terminal, isJson);
         return failure.exitCode();
     }
 

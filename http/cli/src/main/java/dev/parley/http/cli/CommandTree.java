@@ -103,7 +103,8 @@ public final class CommandTree {
         });
         everywhere(root.getCommandSpec());
         CommandHelp.addTo(root);
-        root.setOut(terminal.out())
+        // Picocli prints only the help and the version.
+        root.setOut(terminal.rawOut())
                 .setErr(terminal.err())
                 // An argument that begins with @ is what was typed, and not the words of a file.
                 .setExpandAtFiles(false)
@@ -238,7 +239,7 @@ public final class CommandTree {
         }
         ProgramArguments.warnings(last).forEach(warning -> terminal.err().println("parley: " + warning));
         if (last.hasMatchedOption(CommandHelp.ALL)) {
-            command.commandLine().usage(terminal.out());
+            command.commandLine().usage(terminal.rawOut());
             return ExitCode.OK;
         }
         if (command.userObject() instanceof PrintingCommand) {
@@ -266,7 +267,7 @@ public final class CommandTree {
             }
             command = next;
         }
-        command.usage(terminal.out());
+        command.usage(terminal.rawOut());
         return ExitCode.OK;
     }
 

@@ -47,8 +47,7 @@ public final class LoginCommand extends AskingCommand {
         List<String> roles =
                 session.path("roles").valueStream().map(JsonNode::asText).toList();
         print(
-                shown::toString,
-                () -> shown,
+                shown,
                 "signed in as %s until %s; roles: %s"
                         .formatted(
                                 session.path("user").asText(),
@@ -106,8 +105,12 @@ public final class LoginCommand extends AskingCommand {
                 .json();
         String response = PastedLine.read(
                 terminal,
-                "Open this address in a browser on any machine, and sign in:\n\n  "
-                        + begun.path("url").asText() + "\n\nThen paste the code that the browser shows:");
+                List.of(
+                        "Open this address in a browser on any machine, and sign in:",
+                        "",
+                        "  " + begun.path("url").asText(),
+                        "",
+                        "Then paste the code that the browser shows:"));
         return post(
                         "/v1/access/sessions",
                         Endpoint.JSON

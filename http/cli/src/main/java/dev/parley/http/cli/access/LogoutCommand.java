@@ -23,10 +23,7 @@ public final class LogoutCommand extends AskingCommand {
                 .map(logins -> signOut(logins, nodes))
                 .orElse(false);
         JsonNode result = Endpoint.JSON.createObjectNode().put("signed_out", signedOut);
-        print(
-                result::toString,
-                () -> result,
-                (signedOut ? "signed out of " : "you were not signed in to ") + joined(nodes));
+        print(result, (signedOut ? "signed out of " : "you were not signed in to ") + joined(nodes));
         LoginCommand.warnOfAccessFile(terminal);
     }
 

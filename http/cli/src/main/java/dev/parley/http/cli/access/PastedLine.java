@@ -8,6 +8,7 @@ import dev.parley.http.cli.shared.terminal.Terminal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;
+import java.util.List;
 
 /**
  * Reads one long line from standard input. A terminal's own line editing is turned off for this, because it accepts only 1,024 characters
@@ -20,12 +21,12 @@ final class PastedLine {
 
     private PastedLine() {}
 
-    static String read(Terminal terminal, String prompt) {
+    static String read(Terminal terminal, List<String> prompt) {
         if (terminal.inKind() == StreamKind.TERMINAL) {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> stty("icanon")));
             stty("-icanon");
         }
-        terminal.err().println(prompt);
+        prompt.forEach(terminal.err()::println);
         try {
             return firstNonBlankLine(terminal.in());
         } catch (IOException failure) {

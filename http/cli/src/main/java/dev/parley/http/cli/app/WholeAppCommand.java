@@ -169,7 +169,7 @@ abstract class WholeAppCommand extends PlannedCommand {
                     send(step, step.url());
                 }
             } catch (CommandFailure failure) {
-                throw failure.withMessage("could not " + step.description() + ": " + failure.getMessage())
+                throw failure.withContext("could not " + step.description() + ": ")
                         .withAdvice(
                                 "The earlier steps remain in effect. Fix the cause, and repeat the command to continue.");
             }

@@ -216,9 +216,10 @@ public final class AuditCommands {
             print(
                     json,
                     isSound
-                            ? "sound: " + result.lines() + " lines of " + node + " from " + result.from() + " to "
-                                    + result.until() + ", " + result.proven() + " of them proven by the ledger"
-                            : String.join(System.lineSeparator(), result.findings()));
+                            ? List.of(
+                                    "sound: " + result.lines() + " lines of " + node + " from " + result.from() + " to "
+                                            + result.until() + ", " + result.proven() + " of them proven by the ledger")
+                            : result.findings());
             if (!isSound) {
                 throw new CommandFailure(
                         ExitCode.FAILED,

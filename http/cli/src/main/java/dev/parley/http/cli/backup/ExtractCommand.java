@@ -113,10 +113,10 @@ public final class ExtractCommand extends PrintingCommand {
         if (isConfig) {
             ObjectNode tree = extract.configuration(warnings);
             requireFound(!tree.isEmpty(), "configuration", extract);
-            terminal.out().println(form.isJson() ? tree.toString() : tree.toPrettyString());
+            terminal.printDocument(form.isJson() ? tree.toString() : tree.toPrettyString());
         } else {
             long lines = extract.writeKeys(
-                    chunk -> terminal.out().print(new String(chunk, StandardCharsets.UTF_8)), warnings);
+                    chunk -> terminal.printDocument(new String(chunk, StandardCharsets.UTF_8)), warnings);
             requireFound(lines > 0, "keys", extract);
         }
         return revision;

@@ -9,6 +9,8 @@ import dev.parley.http.node.directory.SurvivorRecovery;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartFailure;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -53,25 +55,24 @@ public final class RecoverCommand extends PrintingCommand {
                     .put("replayed_entries", recovered.replayedEntries().orElse(0))
                     .put("first_revision", recovered.jump().to());
             AboveOption.warning(recovered.jump()).ifPresent(warning -> warn(result, warning));
-            print(
-                    result,
-                    "log " + recovered.former() + " is replaced by " + recovered.log() + ", which starts after entry "
-                            + recovered.appliedIndex() + " at revision " + recovered.revision() + System.lineSeparator()
-                            + sources(recovered.replayedEntries()) + "; the last revision is " + recovered.revision()
-                            + ", and the cluster continues at revision "
-                            + recovered.jump().to() + System.lineSeparator() + unconfirmed(recovered)
-                            + "start this node first, and then join the other nodes with empty data directories");
+            print(result, describe(recovered));
         } catch (StartFailure failure) {
             throw new CommandFailure(ExitCode.FAILED, failure.getMessage());
         }
     }
 
-    private static String unconfirmed(SurvivorRecovery.Recovered recovered) {
-        return recovered.confirmedRevision() == recovered.revision()
-                ? ""
-                : "the revisions after " + recovered.confirmedRevision()
-                        + " are unconfirmed: the lost nodes may have assigned them to other writes"
-                        + System.lineSeparator();
+    private static List<String> describe(SurvivorRecovery.Recovered recovered) {
+        List<String> lines = new ArrayList<>();
+        lines.add("log " + recovered.former() + " is replaced by " + recovered.log() + ", which starts after entry "
+                + recovered.appliedIndex() + " at revision " + recovered.revision());
+        lines.add(sources(recovered.replayedEntries()) + "; the last revision is " + recovered.revision()
+                + ", and the cluster continues at revision " + recovered.jump().to());
+        if (recovered.confirmedRevision() != recovered.revision()) {
+            lines.add("the revisions after " + recovered.confirmedRevision()
+                    + " are unconfirmed: the lost nodes may have assigned them to other writes");
+        }
+        lines.add("start this node first, and then join the other nodes with empty data directories");
+        return lines;
     }
 
     private static String sources(Optional<Integer> replayed) {

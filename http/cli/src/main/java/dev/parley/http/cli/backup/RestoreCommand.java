@@ -142,7 +142,7 @@ public final class RestoreCommand extends PrintingCommand {
                             : "the cluster will start these processes (--copy stops them): ")
                     + names(summary.processes()));
         }
-        print(result, String.join(System.lineSeparator(), lines));
+        print(result, lines);
     }
 
     private void reportChat(OfflineMaintenance.Restored restored, ObjectNode result) throws IOException {

@@ -16,6 +16,7 @@ import dev.parley.store.storage.StoreFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -65,8 +66,10 @@ public final class VerifyCommand extends PrintingCommand {
             print(
                     json,
                     isSound
-                            ? "sound: " + verified.what()
-                            : "damaged: " + String.join(System.lineSeparator() + "damaged: ", verified.findings()));
+                            ? List.of("sound: " + verified.what())
+                            : verified.findings().stream()
+                                    .map(finding -> "damaged: " + finding)
+                                    .toList());
             if (!isSound) {
                 throw new CommandFailure(
                         ExitCode.FAILED,

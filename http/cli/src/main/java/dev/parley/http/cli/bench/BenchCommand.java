@@ -180,7 +180,7 @@ public final class BenchCommand extends PrintingCommand {
             }
         }
         var report = run("measuring", plan.warmup().plus(plan.duration()), plan);
-        terminal.out().println(form.isJson() ? report.json() : report.text());
+        terminal.printDocument(form.isJson() ? report.json() : report.text());
         if (report.operations() == 0) {
             throw new CommandFailure(ExitCode.UNAVAILABLE, "no request succeeded: " + report.failures());
         }

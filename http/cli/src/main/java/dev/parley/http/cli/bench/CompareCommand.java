@@ -1,5 +1,6 @@
 package dev.parley.http.cli.bench;
 
+import com.google.common.base.Splitter;
 import dev.parley.http.cli.bench.load.Bench;
 import dev.parley.http.cli.bench.load.BenchPlan;
 import dev.parley.http.cli.bench.load.BenchPlan.Protocol;
@@ -316,8 +317,8 @@ final class CompareCommand extends BaseCommand implements Runnable {
         }
     }
 
-    private void print(String line) {
-        terminal.out().println(line);
+    private void print(String text) {
+        Splitter.on('\n').split(text).forEach(terminal.out()::println);
         terminal.out().flush();
     }
 

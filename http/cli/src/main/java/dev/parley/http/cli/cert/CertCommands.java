@@ -69,8 +69,7 @@ public final class CertCommands {
             }
             var folder = new ClusterFolder(out, new CertificateMaker(cluster, Instant.now()));
             folder.write(plan(folder, places), places, hosts);
-            places.forEach(
-                    place -> spec.commandLine().getOut().println(out.resolve(place.name()) + " is for " + place.url()));
+            places.forEach(place -> terminal.out().println(out.resolve(place.name()) + " is for " + place.url()));
         }
 
         /** A node that is added to a folder belongs to the cluster in it. Otherwise, it would found a cluster of its own. */

@@ -15,6 +15,7 @@ import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FreeText;
 import dev.parley.http.message.Percent;
 import dev.parley.store.data.LayerPath;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -145,25 +146,25 @@ public final class ConfigDeleteCommand extends AskingCommand {
         change.strict().check(ChangePlan.jsonOf(plan));
         plan.ifPresent(shown -> shown.warnings().forEach(this::warn));
         if (isPrefix && !change.isReview()) {
-            confirmation.require(terminal, () -> question(paths));
+            confirmation.require(terminal, () -> matches(paths), "Delete " + ChangeOptions.entries(paths.size()) + "?");
         } else {
             plan.filter(ChangePlan::isDestructive)
                     .ifPresent(shown ->
-                            confirmation.require(terminal, () -> shown.text(List.of()) + "\nMake this change?"));
+                            confirmation.require(terminal, () -> shown.describe(List.of()), "Make this change?"));
         }
     }
 
     /** Counts the entries up to the next slash, which shows that the prefix {@code order} also matches {@code orders/}. */
-    private String question(List<String> paths) {
+    private List<String> matches(List<String> paths) {
         Map<String, Integer> counts = new TreeMap<>();
         for (String entry : paths) {
             int slash = entry.indexOf('/', path.length());
             counts.merge(slash < 0 ? entry : entry.substring(0, slash + 1), 1, Integer::sum);
         }
-        var text = new StringBuilder("The prefix " + path + " matches:\n");
-        counts.forEach((group, count) ->
-                text.append("  %s  %s\n".formatted(PlanReport.shown(group), ChangeOptions.entries(count))));
-        return text + "Delete " + ChangeOptions.entries(paths.size()) + "?";
+        List<String> lines = new ArrayList<>(List.of("The prefix " + path + " matches:"));
+        counts.forEach(
+                (group, count) -> lines.add("  " + PlanReport.shown(group) + "  " + ChangeOptions.entries(count)));
+        return lines;
     }
 
     /** The release that deletes the selected entries. */

@@ -77,18 +77,19 @@ public final class ConfigGetCommand extends AskingCommand {
         require(pointer.isEmpty(), "--pointer requires --secret");
         if (!application.isEmpty()) {
             require(path.isEmpty(), "--service prints a whole service, so it cannot be combined with a path");
-            printText(profiles.read(this, application, requestedForm(), query()).text());
+            printEntries(
+                    profiles.read(this, application, requestedForm(), query()).text());
             return;
         }
         require(profiles.profiles().isEmpty(), "--env requires --service");
         if (!as.isEmpty() || relative) {
-            printText(readPrefix(requestedForm(), path).text());
+            printEntries(readPrefix(requestedForm(), path).text());
             return;
         }
         require(!path.isEmpty(), "give the path of an entry, or use --as or --service to print several entries");
         NodeAnswer entry = readEntry();
         if (form.isTable()) {
-            print(Endpoint.JSON.createObjectNode().put("path", path).set("value", entry.json()), entry.text());
+            print(Endpoint.JSON.createObjectNode().put("path", path).set("value", entry.json()), "");
         } else {
             printText(entry.text());
         }
@@ -131,8 +132,17 @@ public final class ConfigGetCommand extends AskingCommand {
         return (stale ? "&consistency=stale" : "") + seenBy.query();
     }
 
+    /** The names are other users' text. These formats read the escapes back, except for an env file, whose names are plain. */
+    private void printEntries(String body) {
+        if (terminal.isOutTerminal() && !as.equals("env")) {
+            terminal.printDocument(body);
+        } else {
+            printText(body);
+        }
+    }
+
     private void printText(String body) {
-        terminal.out().print(body.endsWith("\n") ? body : body + "\n");
+        terminal.rawOut().print(body.endsWith("\n") ? body : body + "\n");
         terminal.out().flush();
         if (as.equals("env") && !form.isJson()) {
             ReaderWarnings.ofEnvFile(body).forEach(warning -> terminal.err().println("warning: " + warning));

@@ -79,8 +79,8 @@ public final class ConfigSecretsCommand extends AskingCommand {
         if (!failures.isEmpty()) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    "some secrets were not resealed, so do not remove their encryption keys yet\n  "
-                            + String.join("\n  ", failures));
+                    "some secrets were not resealed, so do not remove their encryption keys yet",
+                    failures);
         }
     }
 
@@ -206,7 +206,7 @@ public final class ConfigSecretsCommand extends AskingCommand {
             try {
                 resealed(secret).ifPresent(value -> changes.add(ChangeOptions.entry(path, value.unsafeArray())));
             } catch (CommandFailure failure) {
-                throw failure.withMessage("nothing was resealed because of " + path + ": " + failure.getMessage());
+                throw failure.withContext("nothing was resealed because of " + path + ": ");
             }
             LayerPath.split(path).map(LayerPath::layer).ifPresent(layers::add);
         }

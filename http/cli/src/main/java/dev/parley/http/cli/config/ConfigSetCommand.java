@@ -98,7 +98,7 @@ public final class ConfigSetCommand extends AskingCommand {
         NodeAnswer answer = entry.make(
                 unseal,
                 ifRevision.value(),
-                question -> confirmation.require(terminal, question),
+                (preview, question) -> confirmation.require(terminal, preview, question),
                 () -> store(entry, value, new HashMap<>(headers)));
         if (change.isDeferred()) {
             change.printResult(this, answer);

@@ -16,7 +16,7 @@ import dev.parley.store.data.LayerPath;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /** A new value for one path, as {@code set} and {@code rollout start} take it, together with the node's plan for storing it. */
@@ -58,7 +58,10 @@ final class EntryChange {
      * @param send makes the change as it is planned at that moment
      */
     NodeAnswer make(
-            UnsealOption unseal, long ifRevision, Consumer<Supplier<String>> confirm, Supplier<NodeAnswer> send) {
+            UnsealOption unseal,
+            long ifRevision,
+            BiConsumer<Supplier<List<String>>, String> confirm,
+            Supplier<NodeAnswer> send) {
         for (int attempt = 1; ; attempt++) {
             try {
                 plan(unseal, ifRevision, confirm);
@@ -74,7 +77,7 @@ final class EntryChange {
     }
 
     /** Has the node plan the change, shows its warnings, and asks a user at a terminal before a secret is lost. */
-    private void plan(UnsealOption unseal, long ifRevision, Consumer<Supplier<String>> confirm) {
+    private void plan(UnsealOption unseal, long ifRevision, BiConsumer<Supplier<List<String>>, String> confirm) {
         if (json.isMissingNode()
                 || (LayerPath.of(path).isEmpty() && !options.strict().isGiven())) {
             return;
@@ -86,7 +89,7 @@ final class EntryChange {
         plan.ifPresent(shown -> {
             shown.warnings().forEach(command::warn);
             if (shown.isDestructive()) {
-                confirm.accept(() -> shown.text(List.of()) + "\nMake this change?");
+                confirm.accept(() -> shown.describe(List.of()), "Make this change?");
             }
         });
     }

@@ -152,7 +152,8 @@ public final class ReviewCommands {
             plan.filter(ChangePlan::isDestructive)
                     .ifPresent(shown -> confirmation.require(
                             terminal,
-                            () -> ReviewText.details(get(path(id)).json(), effect(shown)) + "\nApprove this review?"));
+                            () -> ReviewText.details(get(path(id)).json(), effect(shown)),
+                            "Approve this review?"));
             NodeAnswer review = post(path(id) + ":approve");
             plan.stream().flatMap(ReviewCommands::warnings).forEach(this::note);
             print(review, ReviewText.status(review.json()));

@@ -20,6 +20,7 @@ import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FreeText;
 import dev.parley.http.message.Percent;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -134,7 +135,11 @@ final class RolloutCommands {
                     new EntryChange(this, change, path, isString ? TypedText.asJson(this, 1, json) : content(1, json));
             change.printResult(
                     this,
-                    entry.make(unseal, -1, question -> confirmation.require(terminal, question), () -> start(entry)));
+                    entry.make(
+                            unseal,
+                            -1,
+                            (preview, question) -> confirmation.require(terminal, preview, question),
+                            () -> start(entry)));
         }
 
         private NodeAnswer start(EntryChange entry) {
@@ -183,32 +188,26 @@ final class RolloutCommands {
         @Override
         public void run() {
             NodeAnswer answer = askAbout(this, id, () -> get(URL + "/" + Percent.encodeName(id) + "?limit=1000"));
-            StringBuilder text = new StringBuilder(line(answer.json(), true));
-            JsonNode state = answer.json().path("state");
+            JsonNode rollout = answer.json();
+            List<String> lines = new ArrayList<>(List.of(line(rollout, true)));
+            JsonNode state = rollout.path("state");
             if (RolloutStates.isReverted(state)) {
-                text.append("\n  the change was reverted");
+                lines.add("  the change was reverted");
             }
-            ReviewText.authorization(answer.json())
-                    .ifPresent(words -> text.append("\n  ").append(words));
-            if (answer.json().has("healthy")) {
-                text.append("\n  health query ")
-                        .append(answer.json().path("healthy").asText())
-                        .append("  ");
-                JsonNode health = answer.json().path("health");
-                text.append(health.path("status").asText())
-                        .append(
-                                health.has("reason")
-                                        ? ": " + health.path("reason").asText()
-                                        : "");
+            ReviewText.authorization(rollout).ifPresent(words -> lines.add("  " + words));
+            if (rollout.has("healthy")) {
+                JsonNode health = rollout.path("health");
+                lines.add("  health query " + rollout.path("healthy").asText() + "  "
+                        + health.path("status").asText()
+                        + (health.has("reason") ? ": " + health.path("reason").asText() : ""));
             }
-            Targets.of(answer.json()).lines(!RolloutStates.isUnderWay(state)).forEach(line -> text.append("\n  ")
-                    .append(line));
-            for (JsonNode report : answer.json().path("reports")) {
-                text.append("\n  ").append(report.path("client").asText()).append("  ");
-                text.append(report.path("status").asText());
+            Targets.of(rollout).lines(!RolloutStates.isUnderWay(state)).forEach(line -> lines.add("  " + line));
+            for (JsonNode report : rollout.path("reports")) {
+                lines.add("  " + report.path("client").asText() + "  "
+                        + report.path("status").asText());
             }
-            advice(answer.json()).forEach(line -> text.append('\n').append(line));
-            print(answer, text.toString());
+            lines.addAll(advice(rollout));
+            print(answer, lines);
         }
     }
 

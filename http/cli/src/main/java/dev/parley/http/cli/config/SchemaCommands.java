@@ -1,6 +1,7 @@
 package dev.parley.http.cli.config;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Splitter;
 import dev.parley.http.cli.config.files.PrefixSchemas;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
@@ -97,7 +98,7 @@ public final class SchemaCommands {
         @Override
         public void run() {
             NodeAnswer schema = get(PrefixSchemas.url(prefix));
-            print(schema, schema.text().strip());
+            print(schema, Splitter.on('\n').splitToList(schema.text().strip()));
         }
     }
 

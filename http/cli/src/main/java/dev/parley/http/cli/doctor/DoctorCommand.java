@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IExitCodeGenerator;
 import picocli.CommandLine.Option;
@@ -48,17 +47,15 @@ public final class DoctorCommand extends AskingCommand implements IExitCodeGener
         if (form.isJson()) {
             terminal.out().println(json(findings));
         } else {
-            findings.forEach(finding -> terminal.out().println(text(finding, Colors.of(terminal))));
+            findings.forEach(this::printFinding);
         }
     }
 
-    private static String text(Diagnosis finding, Colors colors) {
+    private void printFinding(Diagnosis finding) {
         String level = finding.level().name().toLowerCase(Locale.ROOT);
-        return colors.state(String.format("%-8s", level)) + " " + finding.what()
-                + finding.remedy()
-                        .lines()
-                        .map(line -> System.lineSeparator() + " ".repeat(9) + line)
-                        .collect(Collectors.joining());
+        terminal.rawOut().print(Colors.of(terminal).state(String.format("%-8s", level)));
+        terminal.out().println(" " + finding.what());
+        finding.steps().forEach(step -> terminal.out().println(" ".repeat(9) + step));
     }
 
     @Override

@@ -14,7 +14,7 @@ public final class HistoryCheck {
 
     private static final String SEPARATE_CLUSTERS =
             "these may be separate clusters with the same id and secret; if so, only"
-                    + " correct zookeeper.embedded.peers on the node that lists the other cluster\n";
+                    + " correct zookeeper.embedded.peers on the node that lists the other cluster";
 
     private HistoryCheck() {}
 
@@ -75,14 +75,17 @@ public final class HistoryCheck {
         boolean remoteFirst = remote.active() && !local.active();
         Side first = remoteFirst ? remote : local;
         Side second = remoteFirst ? local : remote;
-        return Diagnosis.error(
+        List<String> steps = new ArrayList<>(common == 0 ? List.of(SEPARATE_CLUSTERS) : List.of());
+        steps.addAll(steps(common, first, second));
+        steps.addAll(steps(common, second, first));
+        return new Diagnosis(
+                Diagnosis.Level.ERROR,
                 "two histories conflict after revision " + common + ": " + first.holdings(common) + ", and "
                         + second.holdings(common),
-                (common == 0 ? SEPARATE_CLUSTERS : "") + steps(common, first, second) + "\n"
-                        + steps(common, second, first));
+                steps);
     }
 
-    private static String steps(long common, Side kept, Side dropped) {
+    private static List<String> steps(long common, Side kept, Side dropped) {
         String extract =
                 "  on " + dropped.node() + ": parley extract " + dropped.directory() + " --changed-after " + common;
         List<String> lines = new ArrayList<>();
@@ -98,7 +101,7 @@ public final class HistoryCheck {
                 + (kept.active() ? "the stopped nodes" : kept.node() + " without --join, and the other nodes")
                 + " with empty directories, and with --join " + kept.url()
                 + " unless they have a list of peers or an external ZooKeeper");
-        return String.join("\n", lines);
+        return lines;
     }
 
     private static String shellWord(String path) {

@@ -49,6 +49,7 @@ final class ProcessCheck {
         String name = Fields.cell(process.path("name"));
         String state = process.path("state").asText();
         String remedy;
+        String retry = "";
         if (process.has("reason")) {
             remedy = "start a node that can run the process, or change its specification with: parley process update "
                     + name;
@@ -56,25 +57,25 @@ final class ProcessCheck {
             remedy = "check that the service has stopped the workers listed by: parley process get " + name;
         } else {
             boolean isRunningJob = process.has("last_run") && state.equals("running");
-            remedy = "read its output with: parley process logs " + name
-                    + "\nfix the cause, then try again with: parley process " + (isRunningJob ? "run " : "restart ")
-                    + name;
+            remedy = "read its output with: parley process logs " + name;
+            retry = "fix the cause, then try again with: parley process " + (isRunningJob ? "run " : "restart ") + name;
         }
-        return Diagnosis.warning("process " + name + ": " + Fields.cell(process.path("warning")), remedy);
+        return Diagnosis.warning("process " + name + ": " + Fields.cell(process.path("warning")), remedy, retry);
     }
 
     private static Diagnosis diagnoseLibraryJob(JsonNode job) {
         String name = Fields.cell(job.path("name"));
         String instance = Fields.cell(job.path("instance"));
         String delete = "delete its record with: parley kv del once-per/" + name;
-        String retire = "\nif the job was retired, " + delete;
-        String remedy =
+        String retire = "if the job was retired, " + delete;
+        List<String> steps =
                 switch (job.path("health").asText()) {
-                    case "future" -> "correct the nodes' clocks, then " + delete;
-                    case "hanging" -> "restart the instance " + instance + ", or give the job a longer period";
-                    case "overdue" -> "start an instance of the service; the job last ran on " + instance + retire;
-                    default -> "read the service's log; the job last ran on " + instance + retire;
+                    case "future" -> List.of("correct the nodes' clocks, then " + delete);
+                    case "hanging" -> List.of("restart the instance " + instance + ", or give the job a longer period");
+                    case "overdue" ->
+                        List.of("start an instance of the service; the job last ran on " + instance, retire);
+                    default -> List.of("read the service's log; the job last ran on " + instance, retire);
                 };
-        return Diagnosis.warning("job " + name + ": " + Fields.cell(job.path("warning")), remedy);
+        return new Diagnosis(Diagnosis.Level.WARNING, "job " + name + ": " + Fields.cell(job.path("warning")), steps);
     }
 }

@@ -23,7 +23,7 @@ public final class CompletionCommand extends BaseCommand implements Runnable {
     @Override
     public void run() {
         CommandLine root = spec.root().commandLine();
-        terminal.out()
+        terminal.rawOut()
                 .print(
                         switch (shell) {
                             // The script finds out itself which of the two reads it.

@@ -45,7 +45,7 @@ public final class KeyExportCommand extends AskingCommand {
         PagedListing.read(this, "/v1/kv?limit=1000" + query, items -> {
             var lines = new StringBuilder();
             items.forEach(item -> lines.append(line(item)).append('\n'));
-            terminal.out().print(lines);
+            terminal.printDocument(lines.toString());
         });
     }
 

@@ -10,6 +10,7 @@ import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.Setting;
 import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.http.node.runtime.StartFailure;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -55,7 +56,9 @@ public final class DropLogCommand extends BaseCommand implements Runnable {
             throw usageError("zookeeper.connect is not set; pass it as a flag, or pass a node's file with --config");
         }
         confirmation.require(
-                terminal, () -> "Delete the log of the cluster " + cluster + " at " + ensemble.hosts() + " for good?");
+                terminal,
+                List::of,
+                "Delete the log of the cluster " + cluster + " at " + ensemble.hosts() + " for good?");
         try {
             switch (ExternalServers.dropLog(config, ensemble)) {
                 case Result.Deleted(String path) -> terminal.out().println("deleted the znodes below " + path);

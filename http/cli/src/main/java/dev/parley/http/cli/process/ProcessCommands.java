@@ -91,7 +91,7 @@ public final class ProcessCommands {
         @Override
         public void run() {
             NodeAnswer reply = get(PROCESSES + Percent.encodeName(name));
-            print(reply, reply.json().toPrettyString());
+            print(reply, reply.json().toPrettyString().lines().toList());
         }
     }
 

@@ -40,6 +40,13 @@ public final class ProcessLogsCommand extends AskingCommand {
                 + (node.isEmpty() ? "" : "&node=" + Percent.encode(node))
                 + (follow ? "" : "&follow=false");
         Listing output = Listing.lines(line -> line.path("text").asText(), "at", "stream", "text");
-        ServerSentEvents.read(endpoint, terminal, path, Long.MAX_VALUE, line -> print(List.of(line), output));
+        ServerSentEvents.read(endpoint, terminal, path, Long.MAX_VALUE, line -> {
+            if (form.isJson() || form.isTable()) {
+                print(List.of(line), output);
+            } else {
+                // A program's output keeps its colors.
+                terminal.rawOut().println(line.path("text").asText());
+            }
+        });
     }
 }

@@ -32,6 +32,15 @@ final class LogLinesTest {
     }
 
     @Test
+    void aClientCannotControlTheTerminalOfTheLogsReader() throws IOException {
+        String sent = new String(new int[] {0x1B, 0x85, 0x9B, 0x2028, 0x202E}, 0, 5);
+        String line = line(false, "seen", new KeyValuePair("key", sent));
+        assertEquals("key=\"\\u001b\\u0085\\u009b\\u2028\\u202e\"\n", line.substring(line.indexOf("key=")));
+        var json = new ObjectMapper().readTree(line(true, "seen", new KeyValuePair("key", sent)));
+        assertEquals(sent, json.path("key").asText());
+    }
+
+    @Test
     void asJsonItReadsBackTheSame() throws IOException {
         var json = new ObjectMapper().readTree(line(true, NASTY, new KeyValuePair("tries", 3)));
         assertEquals(NASTY, json.path("msg").asText());

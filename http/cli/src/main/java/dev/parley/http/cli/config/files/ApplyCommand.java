@@ -66,7 +66,7 @@ public final class ApplyCommand extends FilesCommand {
 
     private void publish(ObjectNode body, FilePlan plan) {
         if (isDestructive()) {
-            confirmation.require(terminal, () -> text(plan) + "\nMake these changes?");
+            confirmation.require(terminal, () -> describe(plan), "Make these changes?");
         }
         ObjectNode result = (ObjectNode)
                 change.send(change.url(), url -> send(url, body, plan)).json();
@@ -127,8 +127,8 @@ public final class ApplyCommand extends FilesCommand {
                                 PrefixSchemas.url(schema.path()),
                                 url -> put(url, schema.wanted().schema()));
             } catch (CommandFailure failure) {
-                throw failure.withMessage("the entries are stored, but the schema of " + schema.path()
-                                + " was not attached: " + failure.getMessage())
+                throw failure.withContext(
+                                "the entries are stored, but the schema of " + schema.path() + " was not attached: ")
                         .withAdvice("Attach it with parley config schema set, and run apply again.");
             }
             note("attached the schema of " + schema.path());

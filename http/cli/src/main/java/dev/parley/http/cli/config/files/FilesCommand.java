@@ -257,8 +257,8 @@ abstract class FilesCommand extends AskingCommand {
         return effect.isDestructive();
     }
 
-    final String text(FilePlan plan) {
-        return PlanReport.text(plan, effect);
+    final List<String> describe(FilePlan plan) {
+        return PlanReport.describe(plan, effect);
     }
 
     final ObjectNode json(FilePlan plan) {

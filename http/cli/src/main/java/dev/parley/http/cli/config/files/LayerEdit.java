@@ -5,8 +5,8 @@ import com.google.common.collect.Maps;
 import dev.parley.http.appconfig.Ambiguities;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.cli.shared.client.NodeWarnings;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.ControlCharacters;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -32,7 +32,7 @@ final class LayerEdit {
                         layer.getKey(), Maps.transformValues(layer.getValue(), value -> Bytes.utf8(value.toString()))))
                 .flatMap(
                         layer -> Stream.concat(Ambiguities.of(layer).stream(), Ambiguities.ofVariables(layer).stream()))
-                .map(NodeWarnings::printable)
+                .map(ControlCharacters::escape)
                 .toList();
     }
 }

@@ -11,7 +11,6 @@ import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.store.data.Key;
 import dev.parley.store.view.ApplicationSchemas;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * A reason why a valid change would be refused, as a dry run reports it.
@@ -74,9 +73,7 @@ public record Obstacle(String type, String path, SuggestedStages stages) {
                 .put("status", first.isMissingPermission() ? 403 : 409)
                 .put("title", first.sentence());
         obstacles.forEach(obstacle -> obstacle.addTo(problem));
-        String reasons =
-                obstacles.stream().map(obstacle -> "\n  " + obstacle.sentence()).collect(Collectors.joining());
-        return EmergencyOption.explained(
-                new CommandFailure(ExitCode.FAILED, "nothing was changed:" + reasons, problem));
+        return EmergencyOption.explained(new CommandFailure(ExitCode.FAILED, "nothing was changed:", problem)
+                .withDetails(obstacles.stream().map(Obstacle::sentence).toList()));
     }
 }

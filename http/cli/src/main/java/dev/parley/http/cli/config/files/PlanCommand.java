@@ -52,7 +52,7 @@ public final class PlanCommand extends FilesCommand implements VerdictCommand {
             }
         } finally {
             // The differences help to understand a refusal too.
-            terminal.out().println(form.isJson() ? json(plan) : text(plan));
+            printLines(form.isJson() ? List.of(json(plan).toString()) : describe(plan));
         }
 
         noteObstacles();

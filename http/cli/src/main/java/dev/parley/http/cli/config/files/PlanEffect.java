@@ -13,6 +13,7 @@ import dev.parley.http.cli.shared.client.Targets;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.plan.FileValue;
 import dev.parley.http.plan.LayerDiff;
+import dev.parley.store.data.ControlCharacters;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -109,30 +110,33 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
 
     /** One line for all profiles of an application that change in the same way. If the plan has values, they follow their readers. */
     public List<String> lines() {
-        record Change(String application, String summary) {}
+        record Change(String application, String summary, List<String> values) {}
         Map<Change, List<String>> profiles = new LinkedHashMap<>();
         for (JsonNode affected : json.path("affected")) {
+            String application = affected.path("application").asText();
             profiles.computeIfAbsent(
-                            new Change(
-                                    affected.path("application").asText(),
-                                    affected.path("values").isEmpty() ? summary(affected) : valueLines(affected)),
+                            affected.path("values").isEmpty()
+                                    ? new Change(application, summary(affected), List.of())
+                                    : new Change(application, "", valueLines(affected)),
                             absent -> new ArrayList<>())
                     .add(affected.path("profile").asText());
         }
         List<String> lines = new ArrayList<>();
-        Map<String, List<String>> readersByValues = new LinkedHashMap<>();
+        Map<List<String>, List<String>> readersByValues = new LinkedHashMap<>();
         profiles.forEach((change, names) -> {
             String readers = change.application() + " (" + String.join(", ", names) + ")";
-            if (change.summary().startsWith("\n")) {
+            if (!change.values().isEmpty()) {
                 readersByValues
-                        .computeIfAbsent(change.summary(), absent -> new ArrayList<>())
+                        .computeIfAbsent(change.values(), absent -> new ArrayList<>())
                         .add(readers);
             } else {
                 lines.add("  " + readers + "  " + change.summary());
             }
         });
-        readersByValues.forEach((values, readers) -> lines.addAll(
-                ("  " + String.join(", ", readers) + values).lines().toList()));
+        readersByValues.forEach((values, readers) -> {
+            lines.add("  " + String.join(", ", readers));
+            values.forEach(value -> lines.add("    " + value));
+        });
         count("unaffected").ifPresent(count -> lines.add("  no value changes in " + count));
         count("omitted")
                 .ifPresent(
@@ -153,8 +157,7 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
         return new ValuePair(value.path("name").asText(), value, "from", "to");
     }
 
-    /** Each value on a line of its own, which begins with a line break. */
-    private static String valueLines(JsonNode affected) {
+    private static List<String> valueLines(JsonNode affected) {
         List<String> lines = affected.path("values")
                 .valueStream()
                 .limit(VALUES_SHOWN_MAX)
@@ -168,7 +171,7 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
         if (!affected.path("problems").isEmpty()) {
             lines.add("cannot be delivered");
         }
-        return lines.stream().map(line -> "\n    " + line).collect(Collectors.joining());
+        return lines;
     }
 
     private static String summary(JsonNode affected) {
@@ -212,7 +215,7 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
             }
             affected.path("warnings").forEach(warning -> warnings.add(warning.asText()));
         }
-        return warnings.stream().map(NodeWarnings::printable).toList();
+        return warnings.stream().map(ControlCharacters::escape).toList();
     }
 
     static String undeliverable(String application, String profile, String problem) {

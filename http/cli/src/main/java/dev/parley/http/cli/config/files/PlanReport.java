@@ -17,11 +17,7 @@ public final class PlanReport {
 
     private PlanReport() {}
 
-    static String text(FilePlan plan) {
-        return text(plan, PlanEffect.UNKNOWN);
-    }
-
-    static String text(FilePlan plan, PlanEffect effect) {
+    static List<String> describe(FilePlan plan, PlanEffect effect) {
         var secrets = new PlanSecrets(plan);
         List<String> lines = new ArrayList<>();
         for (FileDiff layer : plan.layers()) {
@@ -39,7 +35,7 @@ public final class PlanReport {
         }
         lines.addAll(effect.lines());
         lines.add(summary(plan.count(Kind.ADD), plan.count(Kind.CHANGE), plan.count(Kind.DELETE), plan.revision()));
-        return String.join("\n", lines);
+        return lines;
     }
 
     public static String summary(long additions, long changes, long deletions, long revision) {

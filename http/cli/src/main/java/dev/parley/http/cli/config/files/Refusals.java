@@ -49,8 +49,7 @@ final class Refusals {
             return failure;
         }
         problem.put("detail", String.join("; ", lines));
-        String message =
-                "the files contain invalid values, so nothing was changed (HTTP 422)\n  " + String.join("\n  ", lines);
-        return new CommandFailure(failure.exitCode(), message, problem);
+        String message = "the files contain invalid values, so nothing was changed (HTTP 422)";
+        return new CommandFailure(failure.exitCode(), message, problem).withDetails(lines);
     }
 }

@@ -5,8 +5,8 @@ import dev.parley.http.appconfig.DeliveryCheck;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.MergedConfig;
 import dev.parley.http.appconfig.UnrepresentableConfig;
-import dev.parley.http.cli.shared.client.NodeWarnings;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.ControlCharacters;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,7 +26,7 @@ final class StandingWarnings {
     /** @param readable the prefixes of the stored layers that the user may read */
     StandingWarnings(StoredEntries stored, List<String> readable, Consumer<String> warnings) {
         this.stored = stored;
-        this.warnings = warning -> warnings.accept(NodeWarnings.printable(warning));
+        this.warnings = warning -> warnings.accept(ControlCharacters.escape(warning));
         readable.forEach(prefix -> profilesOf(LayerNames.applicationOf(prefix)).add(LayerNames.profileOf(prefix)));
     }
 

@@ -125,7 +125,7 @@ public record ChangePlan(JsonNode json, PlanEffect effect) {
     }
 
     /** @param steps what the command does in addition to the release */
-    public String text(List<String> steps) {
+    public List<String> describe(List<String> steps) {
         List<String> lines = new ArrayList<>();
         entries().map(ChangePlan::lines).forEach(lines::addAll);
         lines.addAll(effect.lines());
@@ -133,7 +133,7 @@ public record ChangePlan(JsonNode json, PlanEffect effect) {
         rollouts().forEach(rollout -> lines.add("* " + rollout.step()));
         steps.forEach(step -> lines.add("* " + step));
         lines.add(PlanReport.summary(count("add"), count("change"), count("delete"), revision()));
-        return String.join("\n", lines);
+        return lines;
     }
 
     private static List<String> lines(JsonNode entry) {

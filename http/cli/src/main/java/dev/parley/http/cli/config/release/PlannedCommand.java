@@ -62,7 +62,7 @@ public abstract class PlannedCommand extends AskingCommand {
         }
         List<Obstacle> obstacles = obstacles(plan);
         if (onlyPlans) {
-            terminal.out().println(form.isJson() ? withWarnings(plan.json(steps)) : plan.text(steps));
+            printLines(form.isJson() ? List.of(withWarnings(plan.json(steps)).toString()) : plan.describe(steps));
             obstacles.forEach(obstacle -> note(obstacle.sentence()));
         }
         if (!plan.isEmpty()) {
@@ -75,7 +75,7 @@ public abstract class PlannedCommand extends AskingCommand {
             throw Obstacle.refusal(obstacles);
         }
         if (needsConfirmation(plan) || !steps.isEmpty()) {
-            confirmation.require(terminal, () -> plan.text(steps) + "\nMake these changes?");
+            confirmation.require(terminal, () -> plan.describe(steps), "Make these changes?");
         }
         return true;
     }

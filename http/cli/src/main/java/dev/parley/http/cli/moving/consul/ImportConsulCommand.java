@@ -222,7 +222,7 @@ public final class ImportConsulCommand extends AskingCommand {
                     .withAdvice(target + " is incomplete; delete it before you run the command again");
         }
         files.keySet().forEach(result.putArray("files")::add);
-        print(result, String.join("\n", files.keySet()));
+        print(result, List.copyOf(files.keySet()));
         note("seal the passwords in these files, and then run: parley config apply " + target
                 + SpringConsulFiles.applyOptions(files.keySet()));
     }

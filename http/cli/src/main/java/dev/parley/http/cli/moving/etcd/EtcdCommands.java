@@ -184,7 +184,7 @@ public final class EtcdCommands {
         /** At once, because nobody else can say it when the process is ending. */
         private int told(CommandFailure failure, ProgressLine shown) {
             shown.end();
-            terminal.err().println(form.isJson() ? failure.problem() : "parley: " + failure.getMessage());
+            failure.printTo(terminal, form.isJson());
             return failure.exitCode();
         }
 

@@ -2,6 +2,7 @@ package dev.parley.http.cli.moving.etcd;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.etcd.snapshot.SnapshotReader;
+import dev.parley.store.data.ControlCharacters;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +51,7 @@ public record LeftBehind(List<String> users, List<String> roles, boolean isKnown
         String more = names.size() > NAMES_SHOWN_MAX ? " and " + (names.size() - NAMES_SHOWN_MAX) + " more" : "";
         return names.stream()
                 .limit(NAMES_SHOWN_MAX)
-                .map(name -> name.replaceAll("\\p{Cntrl}", "?"))
+                .map(ControlCharacters::escape)
                 .collect(Collectors.joining(", ", "[", more + "]"));
     }
 

@@ -143,7 +143,12 @@ public abstract class AskingCommand extends PrintingCommand {
 
     /** Prints what was answered. @param text for people, when no form was chosen */
     public final void print(NodeAnswer reply, String text) {
-        print(reply::text, reply::json, text);
+        print(reply, List.of(text));
+    }
+
+    /** Prints what was answered. @param lines for people, when no form was chosen */
+    public final void print(NodeAnswer reply, List<String> lines) {
+        print(reply::text, reply::json, lines);
     }
 
     /** Prints what was answered, for people a line for each field. */

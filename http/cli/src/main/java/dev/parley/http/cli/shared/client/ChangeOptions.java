@@ -183,7 +183,7 @@ public final class ChangeOptions {
                         + " --rejected 1 --silent " + SILENT_DEFAULT + "; parley config protections shows the rules.");
             }
         }
-        return advice.isEmpty() ? failure : failure.withAdvice(String.join("\n  ", advice));
+        return failure.withDetails(advice);
     }
 
     /** Prints the revision of a release, or the id of a roll-out or review. */
@@ -215,7 +215,7 @@ public final class ChangeOptions {
         if (isReview) {
             targets.untriedSummary().ifPresent(summary -> command.note(summary + "; the approval accepts them"));
         } else {
-            targets.startWarning(result(answer)).ifPresent(warning -> command.note("warning: " + warning));
+            targets.startWarning(result(answer)).forEach(command::note);
         }
     }
 

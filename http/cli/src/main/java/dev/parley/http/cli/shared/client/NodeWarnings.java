@@ -1,6 +1,7 @@
 package dev.parley.http.cli.shared.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.store.data.ControlCharacters;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -24,12 +25,8 @@ public final class NodeWarnings {
         return warnings.valueStream().map(NodeWarnings::message).toList();
     }
 
+    /** A warning names other users' paths, and often ends up in the log of a pipeline, where it must stay one line. */
     static String message(JsonNode warning) {
-        return printable(warning.path("message").asText());
-    }
-
-    /** A warning names paths, which may contain control characters. */
-    public static String printable(String warning) {
-        return warning.replaceAll("\\p{Cc}", "?");
+        return ControlCharacters.escape(warning.path("message").asText());
     }
 }

@@ -8,6 +8,7 @@ import dev.parley.http.appconfig.NumberKeys;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.plan.PlanWarning;
+import dev.parley.store.data.ControlCharacters;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
@@ -44,15 +45,13 @@ public final class StrictOption {
         Stream<String> aboutSpring = plan.at("/effect/affected")
                 .valueStream()
                 .flatMap(affected -> affected.path("warnings").valueStream())
-                .map(warning -> NodeWarnings.printable(warning.asText()))
+                .map(warning -> ControlCharacters.escape(warning.asText()))
                 .filter(NumberKeys::isWarning);
         List<String> doubts = Streams.concat(ofNode.map(NodeWarnings::message), aboutSpring, ownDoubts.stream())
                 .distinct()
                 .toList();
         if (!doubts.isEmpty()) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    "--strict refuses the change; nothing was changed\n  " + String.join("\n  ", doubts));
+            throw new CommandFailure(ExitCode.FAILED, "--strict refuses the change; nothing was changed", doubts);
         }
         JsonNode checked = plan.path("checked");
         if (checked.isMissingNode()) {

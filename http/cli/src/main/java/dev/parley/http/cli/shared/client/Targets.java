@@ -60,19 +60,20 @@ public record Targets(JsonNode json) {
                 + (parts.isEmpty() ? last : String.join(", ", parts) + " and " + last));
     }
 
-    /** The warning for a roll-out that has just started. */
-    Optional<String> startWarning(String id) {
+    /** The lines of the warning for a roll-out that has just started. */
+    List<String> startWarning(String id) {
         List<JsonNode> unaccepted = unaccepted("untried");
-        if (unaccepted.isEmpty()) {
-            return untriedSummary();
+        Optional<String> warning = untriedSummary().map(summary -> "warning: " + summary);
+        if (unaccepted.isEmpty() || warning.isEmpty()) {
+            return warning.stream().toList();
         }
         String next = unaccepted.size() > NAMES_SHOWN_MAX
                 ? "to see how to go on then, run: parley config rollout show " + id
                 : "to go on then, an approver can run: " + continueCommand(id, unaccepted);
-        return untriedSummary()
-                .map(summary -> summary
-                        + "\n  the roll-out will pause after its first stage, unless a canary of another service has run the same values"
-                        + "\n  " + next);
+        return List.of(
+                warning.get(),
+                "  the roll-out will pause after its first stage, unless a canary of another service has run the same values",
+                "  " + next);
     }
 
     /** How to continue a roll-out that has paused for its untried targets. */

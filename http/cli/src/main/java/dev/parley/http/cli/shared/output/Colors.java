@@ -1,6 +1,5 @@
 package dev.parley.http.cli.shared.output;
 
-import dev.parley.http.cli.shared.terminal.StreamKind;
 import dev.parley.http.cli.shared.terminal.Terminal;
 import java.util.Map;
 import java.util.Set;
@@ -25,7 +24,7 @@ public final class Colors {
     /** Those of standard output. */
     public static Colors of(Terminal terminal) {
         Map<String, String> environment = terminal.environment();
-        return new Colors(terminal.bytesOut().kind() == StreamKind.TERMINAL
+        return new Colors(terminal.isOutTerminal()
                 && canMove(environment)
                 && environment.getOrDefault("NO_COLOR", "").isEmpty());
     }

@@ -1,6 +1,9 @@
 package dev.parley.http.cli.shared.output;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.store.data.ControlCharacters;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 
@@ -9,20 +12,20 @@ public final class Fields {
     private Fields() {}
 
     /** A line for each field of a record; what is inside another one has a dot in its name. */
-    static String text(JsonNode object) {
-        var text = new StringJoiner("\n");
-        add("", object, text);
-        return text.toString();
+    public static List<String> lines(JsonNode object) {
+        List<String> lines = new ArrayList<>();
+        add("", object, lines);
+        return lines;
     }
 
-    private static void add(String name, JsonNode node, StringJoiner text) {
+    private static void add(String name, JsonNode node, List<String> lines) {
         if (node.isObject()) {
             for (Map.Entry<String, JsonNode> field : node.properties()) {
-                add(name.isEmpty() ? field.getKey() : name + "." + field.getKey(), field.getValue(), text);
+                add(name.isEmpty() ? field.getKey() : name + "." + field.getKey(), field.getValue(), lines);
             }
             return;
         }
-        text.add(String.format("%-20s %s", visible(name), node.isTextual() ? visible(node.asText()) : node));
+        lines.add(String.format("%-20s %s", visible(name), node.isTextual() ? visible(node.asText()) : node));
     }
 
     /** A field in a row of a table. */
@@ -41,22 +44,8 @@ public final class Fields {
         return text.length() == 0 ? "-" : text.toString();
     }
 
-    /** What was stored must not move the cursor, nor do anything else to a terminal. */
+    /** Even in a pipe, a field stays on its line. */
     private static String visible(String text) {
-        if (text.chars().noneMatch(Character::isISOControl)) {
-            return text;
-        }
-        var visible = new StringBuilder();
-        for (char unit : text.toCharArray()) {
-            visible.append(
-                    switch (unit) {
-                        case '\n' -> "\\n";
-                        case '\r' -> "\\r";
-                        case '\t' -> "\\t";
-                        default ->
-                            Character.isISOControl(unit) ? String.format("\\u%04x", (int) unit) : String.valueOf(unit);
-                    });
-        }
-        return visible.toString();
+        return ControlCharacters.escapeIsoControls(text);
     }
 }

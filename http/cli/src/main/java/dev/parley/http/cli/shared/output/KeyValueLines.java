@@ -6,12 +6,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 
-/** Prints the keys and values of a response as etcdctl does: each on a line of its own, byte for byte. */
+/** Prints the keys and values of a response as etcdctl does: each on a line of its own, byte for byte. Only a key at a terminal is escaped. */
 public final class KeyValueLines {
     private KeyValueLines() {}
 
     public static void print(Terminal terminal, JsonNode item) {
-        printLine(terminal, item, "key");
+        if (terminal.isOutTerminal()) {
+            terminal.out().println(item.path("key").asText());
+        } else {
+            printLine(terminal, item, "key");
+        }
         printValue(terminal, item);
     }
 

@@ -1,6 +1,7 @@
 package dev.parley.http.cli.shared.output;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.store.data.Texts;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,13 +57,14 @@ public final class Listing {
     }
 
     /** The next lines of the table. Columns become wider, but never narrower. */
-    List<String> rows(Iterable<JsonNode> items, Colors colors) {
+    List<String> rows(Iterable<JsonNode> items, Terminal terminal) {
+        Colors colors = Colors.of(terminal);
         List<List<String>> rows = new ArrayList<>();
         if (!isBegun) {
             rows.add(columns.stream().map(Listing::heading).toList());
         }
         for (JsonNode item : items) {
-            rows.add(cells(item));
+            rows.add(cells(item, terminal.isOutTerminal()));
         }
         for (List<String> row : rows) {
             for (int i = 0; i < widths.length; i++) {
@@ -81,13 +83,15 @@ public final class Listing {
         return column.replaceFirst(".*\\.", "").replace('_', ' ').toUpperCase(Locale.ROOT);
     }
 
-    private List<String> cells(JsonNode item) {
+    private List<String> cells(JsonNode item, boolean isAtTerminal) {
         List<String> cells = new ArrayList<>();
         for (String column : columns) {
             int charsMax = cells.size() == columns.size() - 1 || LONG_TEXTS.contains(column)
                     ? LAST_CHARS_MAX
                     : OTHER_CHARS_MAX;
-            cells.add(Texts.shortened(Fields.cell(item.at("/" + column.replace('.', '/'))), charsMax));
+            String cell =
+                    isAtTerminal ? TerminalCell.of(item, column) : Fields.cell(item.at("/" + column.replace('.', '/')));
+            cells.add(Texts.shortened(cell, charsMax));
         }
         return cells;
     }

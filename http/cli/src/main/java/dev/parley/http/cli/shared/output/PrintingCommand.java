@@ -3,7 +3,7 @@ package dev.parley.http.cli.shared.output;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.terminal.BaseCommand;
-import dev.parley.http.cli.shared.terminal.StreamKind;
+import java.util.List;
 import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 
@@ -15,7 +15,12 @@ public abstract class PrintingCommand extends BaseCommand implements Runnable {
 
     /** @param text for people, when no form was chosen */
     protected final void print(JsonNode found, String text) {
-        print(found::toString, () -> found, text);
+        print(found, List.of(text));
+    }
+
+    /** @param lines for people, when no form was chosen */
+    protected final void print(JsonNode found, List<String> lines) {
+        print(found::toString, () -> found, lines);
     }
 
     /**
@@ -24,13 +29,18 @@ public abstract class PrintingCommand extends BaseCommand implements Runnable {
      * @param json as it was answered
      * @param found the same, read
      */
-    protected final void print(Supplier<String> json, Supplier<JsonNode> found, String text) {
-        terminal.out().println(form.isJson() ? json.get() : form.isTable() ? Fields.text(found.get()) : text);
+    protected final void print(Supplier<String> json, Supplier<JsonNode> found, List<String> lines) {
+        printLines(form.isJson() ? List.of(json.get()) : form.isTable() ? Fields.lines(found.get()) : lines);
     }
 
     /** As the other, but for people there is a line for each field. */
     protected final void print(Supplier<String> json, Supplier<JsonNode> found) {
-        terminal.out().println(form.isJson() ? json.get() : Fields.text(found.get()));
+        printLines(form.isJson() ? List.of(json.get()) : Fields.lines(found.get()));
+    }
+
+    /** Without any lines, the output is one empty line. */
+    protected final void printLines(List<String> lines) {
+        (lines.isEmpty() ? List.of("") : lines).forEach(terminal.out()::println);
     }
 
     /** Adds a warning to a result. It also goes to standard error, unless JSON output reserves that stream for a problem. */
@@ -43,12 +53,12 @@ public abstract class PrintingCommand extends BaseCommand implements Runnable {
 
     /** Prints some items of a list. With JSON each is an object on a line of its own. */
     protected final void print(Iterable<JsonNode> items, Listing listing) {
-        boolean isTable =
-                form.isTable() || listing.isForPeople() && terminal.bytesOut().kind() == StreamKind.TERMINAL;
+        boolean isTable = form.isTable() || listing.isForPeople() && terminal.isOutTerminal();
         if (form.isJson()) {
             items.forEach(terminal.out()::println);
         } else if (isTable) {
-            listing.rows(items, Colors.of(terminal)).forEach(terminal.out()::println);
+            // The rows have colors, and their cells are escaped already.
+            listing.rows(items, terminal).forEach(terminal.rawOut()::println);
         } else {
             items.forEach(item -> terminal.out().println(listing.line(item)));
         }

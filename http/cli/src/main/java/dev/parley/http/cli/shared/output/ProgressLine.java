@@ -2,6 +2,8 @@ package dev.parley.http.cli.shared.output;
 
 import dev.parley.http.cli.shared.terminal.StreamKind;
 import dev.parley.http.cli.shared.terminal.Terminal;
+import dev.parley.store.data.ControlCharacters;
+import dev.parley.store.data.Texts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -120,14 +122,14 @@ public final class ProgressLine implements AutoCloseable {
     private void write(String text) {
         String columns = terminal.environment().getOrDefault("COLUMNS", "");
         int width = columns.matches("[1-9]\\d{1,3}") ? Integer.parseInt(columns) : COLUMNS;
-        terminal.err().print(CLEAR + text.substring(0, Math.min(text.length(), width - 1)));
+        terminal.rawErr().print(CLEAR + Texts.beginning(ControlCharacters.escape(text), width - 1));
         terminal.err().flush();
         isClear = false;
     }
 
     private void clear() {
         if (!isClear) {
-            terminal.err().print(CLEAR);
+            terminal.rawErr().print(CLEAR);
             terminal.err().flush();
             isClear = true;
         }

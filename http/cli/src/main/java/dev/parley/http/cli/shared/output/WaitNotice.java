@@ -46,7 +46,8 @@ public final class WaitNotice implements AutoCloseable {
         if (!isOver) {
             // A progress line may occupy the current line; it is drawn again below the notice.
             String clear = Colors.canMove(terminal.environment()) ? ProgressLine.CLEAR : "";
-            terminal.err().println(clear + "parley: waiting for " + subject);
+            terminal.rawErr().print(clear);
+            terminal.err().println("parley: waiting for " + subject);
         }
     }
 

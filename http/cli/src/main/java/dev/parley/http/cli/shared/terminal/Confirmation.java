@@ -2,6 +2,7 @@ package dev.parley.http.cli.shared.terminal;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
@@ -14,12 +15,16 @@ public final class Confirmation {
             description = "Do not ask for confirmation at a terminal.")
     private boolean isGiven;
 
-    /** @throws CommandFailure unless the user agrees */
-    public void require(Terminal terminal, Supplier<String> question) {
+    /**
+     * @param preview the lines that show the change
+     * @throws CommandFailure unless the user agrees
+     */
+    public void require(Terminal terminal, Supplier<List<String>> preview, String question) {
         if (isGiven || terminal.inKind() != StreamKind.TERMINAL || terminal.errKind() != StreamKind.TERMINAL) {
             return;
         }
-        terminal.err().print(question.get() + " [y/N] ");
+        preview.get().forEach(terminal.err()::println);
+        terminal.err().print(question + " [y/N] ");
         terminal.err().flush();
         if (!readLine(terminal.in()).strip().matches("(?i)y|yes")) {
             throw new CommandFailure(ExitCode.FAILED, "canceled; nothing was changed");

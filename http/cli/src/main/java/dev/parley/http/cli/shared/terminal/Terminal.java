@@ -10,6 +10,9 @@ import java.util.Map;
 /**
  * What a command reads from and writes to.
  *
+ * <p>At a terminal, {@code out} and {@code err} escape all control characters, including line breaks, because names, comments and reasons
+ * come from other users. A command therefore prints each line with a call of its own.
+ *
  * @param errKind of the place where {@code err} goes
  * @param bytesOut where values go as they are; the same place as {@code out}, which must be flushed in between
  */
@@ -21,6 +24,11 @@ public record Terminal(
         PrintWriter err,
         StreamKind errKind,
         Map<String, String> environment) {
+
+    public Terminal {
+        out = EscapingWriter.around(out, bytesOut.kind());
+        err = EscapingWriter.around(err, errKind);
+    }
 
     /** One whose standard error is no terminal. */
     public Terminal(
@@ -56,6 +64,31 @@ public record Terminal(
                 environment);
     }
 
+    /** Whether standard output is a terminal. */
+    public boolean isOutTerminal() {
+        return bytesOut.kind() == StreamKind.TERMINAL;
+    }
+
+    /** Standard output without escaping, for a value that the user asked for, a program's output, and Parley's own help and colors. */
+    public PrintWriter rawOut() {
+        return EscapingWriter.unwrap(out);
+    }
+
+    /** Standard error without escaping, for Parley's own control sequences. */
+    public PrintWriter rawErr() {
+        return EscapingWriter.unwrap(err);
+    }
+
+    /** Prints a text in which no line break can be a user's, such as JSON. A line break ends the text. */
+    public void printDocument(String text) {
+        if (isOutTerminal()) {
+            text.lines().forEach(out::println);
+        } else {
+            out.print(text.isEmpty() || text.endsWith("\n") ? text : text + "\n");
+            out.flush();
+        }
+    }
+
     /** @throws OutputLost when something that was printed did not arrive, for instance because the disk is full */
     public void requireWritten() {
         out.flush();
@@ -70,7 +103,7 @@ public record Terminal(
         try {
             bytesOut.write(value);
             boolean endsLine = value.length > 0 && value[value.length - 1] == '\n';
-            if (bytesOut.kind() == StreamKind.TERMINAL && !endsLine) {
+            if (isOutTerminal() && !endsLine) {
                 bytesOut.write('\n');
             }
             bytesOut.flush();

@@ -119,7 +119,7 @@ final class LayerDiffTest {
         """)
     void aPlanNeverShowsTheValueThatItSeals(String stored, String yaml) {
         var plan = new FilePlan(List.of(diff(stored, "yml", yaml, true)), 1);
-        String printed = PlanReport.text(plan) + PlanReport.json(plan);
+        String printed = String.join("\n", PlanReport.describe(plan, PlanEffect.UNKNOWN)) + PlanReport.json(plan);
         assertFalse(printed.contains("leaked"), printed);
     }
 
@@ -150,7 +150,7 @@ final class LayerDiffTest {
               ? b  (sealed)  not in the files; never pruned
               ? c  1  not in the files; --prune deletes it
               + l  ["(sealed)"]
-            1 to add, 1 to change, 0 to delete, as of revision 7""", PlanReport.text(plan));
+            1 to add, 1 to change, 0 to delete, as of revision 7""", String.join("\n", PlanReport.describe(plan, PlanEffect.UNKNOWN)));
         assertEquals(List.of("p/c is not in the files; --prune deletes it"), PlanReport.leftovers(plan));
         assertFalse(PlanReport.json(plan).toString().contains("parley-sealed"));
     }

@@ -36,7 +36,9 @@ final class TargetsTest {
 
         assertEndsWith("s4/prod, 65 more and 3 that you may not read", targets.untriedSummary());
         assertEndsWith("s69/prod and 3 that you may not read", targets.untriedInFull());
-        assertEndsWith("run: parley config rollout show 7", targets.startWarning("7"));
+        assertEndsWith(
+                "run: parley config rollout show 7",
+                Optional.of(targets.startWarning("7").getLast()));
         assertEquals(
                 List.of("20 targets not shown; --json lists them", "3 targets that you may not read, 3 untried"),
                 targets.lines(false).subList(50, 52));
