@@ -982,6 +982,10 @@ schemas:
     used: How much is in use
     max: The maximum, without the reserve
     remedy: How to make room
+    holders: The three users who hold the most, largest first, as far as the caller may read those users
+  LimitHolder:
+    user: The name of the user, followed by " (deleted)" for what a deleted user has left
+    used: How much the user holds
   Event:
     id: The id of the event
     scope: Whether the event belongs to the cluster or to one node

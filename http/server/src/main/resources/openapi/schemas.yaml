@@ -353,7 +353,8 @@ schemas:
   DiskShortage: {directory: text, free_bytes: integer, reserve_bytes: integer}
   Member: {id: text, (incarnation): text, url: text, (version): text, state: text, (voter): boolean, (applied_revision): integer, labels: {"*": text}, (since): time, store: text, format_level: integer, durable_index: integer, (disk_io): DiskIo, (chat): ChatCopy}
   DiskSpace: {free_bytes: integer, total_bytes: integer}
-  LimitUsage: {limit: text, scope: text, used: integer, max: integer, remedy: text}
+  LimitUsage: {limit: text, scope: text, used: integer, max: integer, remedy: text, (holders): [LimitHolder]}
+  LimitHolder: {user: text, used: integer}
   Load: {node: text, table_bytes: integer, (disk): DiskSpace, until: time, interval_seconds: integer, requests: [integer], latency_micros: [integer], revisions: [integer], log_bytes: [integer], heap_bytes: [integer], (limits): [LimitUsage], (turns): TurnUsage}
   TurnUsage: {waited_millis: integer, refused: integer, worked_millis: integer, heaviest: text, heaviest_millis: integer}
   Event: {id: text, scope: text, category: text, name: text, node: text, at: time, stamp: integer, (revision): integer, correlation_id: text, data: json, text: text}

@@ -2,29 +2,43 @@ package dev.parley.coordination.gossip;
 
 import dev.parley.store.data.Claimant;
 import dev.parley.store.data.CountedLimit;
-import java.util.Collections;
+import dev.parley.store.data.HolderAccount;
+import dev.parley.store.data.Holding;
+import dev.parley.store.data.Reserve;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Applies a limit with a reserve to channels or rooms. A user holds the names that they created through this process. Not thread-safe. */
 public final class NameShares {
-    private final CountedLimit limit;
+    private final Reserve reserve;
+    private final HolderAccount account = new HolderAccount();
     private final Map<String, String> creators = new HashMap<>();
 
     public NameShares(CountedLimit limit) {
-        this.limit = limit;
+        this.reserve = Reserve.above(limit);
     }
 
     /** Counts a new name toward the claimant's share. Returns false if there is no room beside the existing names. */
     public boolean tryAdd(String name, Claimant claimant, int existing) {
-        if (existing >= limit.maxFor(claimant, Collections.frequency(creators.values(), claimant.user()))) {
+        if (reserve.check(claimant, account.of(claimant.user()), existing, 1).isPresent()) {
             return false;
         }
+        remove(name);
         creators.put(name, claimant.user());
+        account.add(claimant.user(), 1);
         return true;
     }
 
     public void remove(String name) {
-        creators.remove(name);
+        String creator = creators.remove(name);
+        if (creator != null) {
+            account.add(creator, -1);
+        }
+    }
+
+    /** Any thread may call this method. */
+    public List<Holding> largestHolders() {
+        return account.largestUsers();
     }
 }

@@ -14,6 +14,7 @@ import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.MapView;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Leases;
+import dev.parley.store.view.Ownership;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -218,6 +219,11 @@ public final class Caller {
         }
         return Access.ownerOfLease(view, lease).map(user::equals).orElseGet(() -> Leases.keys(view, lease).stream()
                 .allMatch(key -> may(Need.of(Verb.READ, AccessKind.KEY, key))));
+    }
+
+    /** Whether the caller may learn what a user holds: the caller's own holdings, and those of the users whom the caller may read. */
+    public boolean seesHoldingsOf(String owner) {
+        return owner.equals(user) || sees(AccessKind.ACCESS, Ownership.nameOf(owner));
     }
 
     public boolean may(Need need) {

@@ -2,16 +2,19 @@ package dev.parley.http.api.cluster;
 
 import dev.parley.http.message.JsonWriter;
 import dev.parley.store.data.CountedLimit;
+import dev.parley.store.data.Holding;
 import dev.parley.store.replica.LeaseAdmission;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.view.LimitCheck;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import org.slf4j.Logger;
@@ -25,6 +28,7 @@ public final class LimitMeters {
 
     private final Replica replica;
     private final Map<CountedLimit, Supplier<Usage>> tracked = new ConcurrentHashMap<>();
+    private final Map<CountedLimit, Supplier<List<Holding>>> holders = new ConcurrentHashMap<>();
     private volatile Map<CountedLimit, Usage> scraped = Map.of();
 
     LimitMeters(MeterRegistry registry, Replica replica) {
@@ -41,14 +45,22 @@ public final class LimitMeters {
         }
     }
 
+    /** A limit that has just been added. */
+    @FunctionalInterface
+    public interface Tracked {
+        /** Reports the limit's largest holders in the node's load. The metrics never name users. */
+        void heldBy(Supplier<List<Holding>> largest);
+    }
+
     /** Adds a limit whose items are not part of the replicated state. */
-    public void track(CountedLimit limit, LongSupplier used) {
-        track(limit, used, limit::max);
+    public Tracked track(CountedLimit limit, LongSupplier used) {
+        return track(limit, used, limit::max);
     }
 
     /** Adds a limit whose maximum depends on this node's resources. */
-    public void track(CountedLimit limit, LongSupplier used, LongSupplier max) {
+    public Tracked track(CountedLimit limit, LongSupplier used, LongSupplier max) {
         tracked.put(limit, () -> new Usage(used.getAsLong(), max.getAsLong()));
+        return largest -> holders.put(limit, largest);
     }
 
     /** Measures once for all gauges of a scrape. */
@@ -61,13 +73,21 @@ public final class LimitMeters {
         return usage == null ? Double.NaN : part.applyAsDouble(usage);
     }
 
-    void writeTo(JsonWriter json) {
+    /** @param isShown whether the reader may learn what a user holds */
+    void writeTo(JsonWriter json, Predicate<String> isShown) {
         json.name("limits").array();
         measure().forEach((limit, usage) -> {
             json.object().name("limit").text(limit.text());
             json.name("scope").text(limit.scope().name().toLowerCase(Locale.ROOT));
             json.name("used").number(usage.used()).name("max").number(usage.max());
-            json.name("remedy").text(limit.remedy()).end();
+            json.name("remedy").text(limit.remedy()).name("holders").array();
+            for (Holding holder : holders.getOrDefault(limit, List::of).get()) {
+                if (isShown.test(holder.user())) {
+                    json.object().name("user").text(holder.user());
+                    json.name("used").number(holder.amount()).end();
+                }
+            }
+            json.endArray().end();
         });
         json.endArray();
     }

@@ -41,7 +41,7 @@ public final class LoadResource implements Resource {
             json.name("total_bytes").number(space.totalBytes()).end();
         });
         meters.lastHour().writeTo(json);
-        meters.limits().writeTo(json);
+        meters.limits().writeTo(json, request.caller()::seesHoldingsOf);
         meters.recentTurns().ifPresent(recent -> write(json, recent));
         return Answer.json(200, json.end());
     }

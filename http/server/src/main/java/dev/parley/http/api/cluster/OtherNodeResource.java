@@ -6,9 +6,11 @@ import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.parley.coordination.OnDemandClient;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.http.WholeAnswer;
+import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
@@ -35,6 +37,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -73,7 +76,7 @@ public final class OtherNodeResource implements Resource {
     public List<Route> routes() {
         return List.of(
                 Route.local("/v1/members/<id>/load", RouteRights.CLUSTER, AuditClass.CONTROL)
-                        .get("read the load of node <id>", ctx -> answer(ctx, "/v1/load")),
+                        .get("read the load of node <id>", this::load),
                 Route.local("/v1/members/<id>/health", RouteRights.CLUSTER, AuditClass.CONTROL)
                         .get("read the health of node <id>", ctx -> answer(ctx, "/v1/health")),
                 Route.local("/v1/members/<id>/diagnosis", RouteRights.CLUSTER, AuditClass.CONTROL)
@@ -92,6 +95,20 @@ public final class OtherNodeResource implements Resource {
         return forward(ctx, path, "");
     }
 
+    /** The other node answers to the cluster secret, so this node removes the holders whom the caller may not see. */
+    private Answer load(Context ctx) {
+        Caller caller = ApiRequest.of(ctx).caller();
+        Answer answer = answer(ctx, "/v1/load");
+        return rewritten(answer, load -> {
+            for (JsonNode usage : load.path("limits")) {
+                if (usage.path("holders") instanceof ArrayNode holders) {
+                    holders.removeIf(
+                            holder -> !caller.seesHoldingsOf(holder.path("user").asText("-")));
+                }
+            }
+        });
+    }
+
     /** During a rolling upgrade, the member may run Parley 1.0, which refuses the parameter fold and writes no sentences. */
     private Answer searchAuditLog(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
@@ -100,13 +117,16 @@ public final class OtherNodeResource implements Resource {
         if (folds && answer.status() == 400) {
             answer = forward(ctx, "/v1/audit", FOLD.matcher(request.query()).replaceAll(""));
         }
-        return answer.status() == 200 ? withSentences(answer) : answer;
+        return rewritten(answer, page -> page.path("entries").forEach(LegacySentences::complete));
     }
 
-    private static Answer withSentences(Answer answer) {
+    private static Answer rewritten(Answer answer, Consumer<JsonNode> change) {
+        if (answer.status() != 200) {
+            return answer;
+        }
         try {
             JsonNode page = JSON.readTree(new String(answer.body(), UTF_8));
-            page.path("entries").forEach(LegacySentences::complete);
+            change.accept(page);
             return Answer.of(200).body(Answer.JSON, page.toString().getBytes(UTF_8));
         } catch (JacksonException malformed) {
             return answer;

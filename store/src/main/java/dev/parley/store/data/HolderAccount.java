@@ -1,0 +1,69 @@
+package dev.parley.store.data;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/**
+ * How much each user holds of one limit that a node keeps in memory. The account has an entry only while a user holds something, so the
+ * limit bounds the account too. Thread-safe.
+ */
+public final class HolderAccount {
+    /** How many holders of a limit are reported. */
+    public static final int REPORTED_MAX = 3;
+
+    private final Map<String, Holding> byUser = new HashMap<>();
+    private final NavigableSet<Holding> bySize = new TreeSet<>(Holding.LARGEST_FIRST);
+    private long total;
+
+    /** Counts an amount regardless of any limit, or gives one back if the difference is negative. No holding falls below zero. */
+    public synchronized void add(String user, long difference) {
+        Holding before = byUser.remove(user);
+        long amount = difference;
+        if (before != null) {
+            bySize.remove(before);
+            total -= before.amount();
+            amount += before.amount();
+        }
+        if (amount > 0) {
+            var after = new Holding(user, amount);
+            byUser.put(user, after);
+            bySize.add(after);
+            total += amount;
+        }
+    }
+
+    /** Counts an amount for the claimant if the reserve allows it. Otherwise nothing changes, and the result says why. */
+    public synchronized Optional<Shortage> tryAdd(Reserve reserve, Claimant claimant, long amount) {
+        Optional<Shortage> shortage = reserve.check(claimant, of(claimant.user()), total, amount);
+        if (shortage.isEmpty()) {
+            add(claimant.user(), amount);
+        }
+        return shortage;
+    }
+
+    public synchronized long of(String user) {
+        Holding holder = byUser.get(user);
+        return holder == null ? 0 : holder.amount();
+    }
+
+    public synchronized long total() {
+        return total;
+    }
+
+    /** The holder from whom a limit that evicts takes an item. What belongs to nobody counts as one holder. */
+    public synchronized Optional<Holding> largest() {
+        return bySize.isEmpty() ? Optional.empty() : Optional.of(bySize.first());
+    }
+
+    /** The few users who hold the most, largest first. */
+    public synchronized List<Holding> largestUsers() {
+        return bySize.stream()
+                .filter(holder -> !holder.user().isEmpty())
+                .limit(REPORTED_MAX)
+                .toList();
+    }
+}
