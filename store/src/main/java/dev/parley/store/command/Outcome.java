@@ -5,6 +5,7 @@ import dev.parley.store.data.Key;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.Lock;
 import dev.parley.store.data.LockName;
+import dev.parley.store.data.Tagged;
 import dev.parley.store.data.Version;
 import java.time.Duration;
 import java.util.List;
@@ -354,9 +355,19 @@ public sealed interface Outcome {
      * The cluster holds as many of these as it takes.
      *
      * @param limit which bound: {@code leases}, {@code keys-per-lease} or {@code members}
+     * @param isOwnShare whether the user's own share is used up, as opposed to the room that all users have in common
      */
     @StoredAs(16)
-    record LimitReached(String limit, long max) implements Refused {}
+    record LimitReached(
+            String limit,
+            long max,
+
+            @Tagged(tag = 1, level = EntryCodec.LEVEL_OF_SHARES)
+            boolean isOwnShare) implements Refused {
+        public LimitReached(String limit, long max) {
+            this(limit, max, false);
+        }
+    }
 
     @StoredAs(17)
     record AnswerTooLarge(long bytesMax) implements Refused {}

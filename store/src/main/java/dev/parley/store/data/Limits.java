@@ -54,7 +54,7 @@ public final class Limits {
 
     public static final int REMEMBERED_ANSWERS_MAX = 100_000;
 
-    /** All remembered answers together; the oldest go first. */
+    /** All remembered answers together. */
     public static final int REMEMBERED_ANSWERS_BYTES_MAX = 64 << 20;
 
     public static final Duration REMEMBERED_FOR = Duration.ofMinutes(10);
@@ -110,7 +110,7 @@ public final class Limits {
     public static final Duration STAGE_MIN = Duration.ofSeconds(1);
     public static final Duration STAGE_MAX = Duration.ofDays(30);
 
-    /** Roll-outs remembered; the oldest that ended goes first. */
+    /** Roll-outs remembered; only one that has ended is forgotten. */
     public static final int ROLLOUTS_KEPT_MAX = 200;
 
     /** Clients whose reports a roll-out counts. */

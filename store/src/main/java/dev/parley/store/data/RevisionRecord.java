@@ -28,7 +28,7 @@ public record RevisionRecord(
         long revision, long atMillis, String node, String author, List<Change> changes, RevisionHash hash) {
     /** The most is the end of all placements and proposals when a backup becomes a new cluster. */
     public static final int CHANGES_MAX = CountedLimit.PROCESSES.ceiling() * Limits.MEMBERS_MAX
-            + CountedLimit.PENDING_PROPOSALS.max()
+            + CountedLimit.PENDING_PROPOSALS.ceiling()
             + Limits.PROPOSALS_KEPT_MAX;
 
     public record Change(Keyspace keyspace, Key key) {}

@@ -77,8 +77,10 @@ import java.util.HexFormat;
  *   secret-write/ layer         8 newest revision that may have written or staged a secret, see {@link dev.parley.store.view.SecretWrites}
  *   schemas                     8 newest revision that changed a schema
  *   answer/ SHA-256             a remembered answer, by the hash of its Idempotency-Key, see {@link RememberedAnswers}
- *   answered/ sequence          the same in the order they were given
+ *   answered/ sequence          those that have no holder, in the order they were given
  *   answers                     where that order begins and ends
+ *   share/ kind holder          what a holder has of a limit that evicts, see {@link dev.parley.store.view.ShareAccounts}
+ *   share-item/ kind holder n   one of those items, see {@link dev.parley.store.view.ShareQueue}
  *   attendant/ node             see {@link LiveMembers}
  *   formed                      the cluster was complete once; no content
  *   events                      where the ring of events begins and ends, see {@link ClusterEvents}
@@ -88,11 +90,12 @@ import java.util.HexFormat;
  *   gap/ revision               8 the revision before it that exists, see {@link RevisionGap}
  *   access                      how rights are enforced, and since when they are as they are, see {@link Access}
  *   access/ kind                8 count of users, roles or tokens
- *   held/ kind user             8 count of the tokens or leases of a user, see {@link dev.parley.store.view.Holdings}
+ *   held/ kind user             8 count of the tokens, leases or pending proposals of a user, see {@link dev.parley.store.view.Holdings}
  *   tokens-counted              those counts include all tokens; no content
+ *   leases-counted              those counts include all leases; no content
  *   login/ id                   8 when a renewed login expires, see {@link dev.parley.store.view.Logins}
  *   lease-owner/ id             the user who made the lease
- *   owner/ kind name            the user who registered a process, or made a hook, a schema, a guard or a quota
+ *   owner/ kind name            the user who registered a process, or made a hook, a schema, a guard, a quota, a user, a role or an issuer
  *   owner/placement/ token      the user of an instance that an update has outdated; empty if it has none
  *   quotas                      which there are, see {@link Quotas}
  *   quota/ prefix               how much there is below the prefix of one
@@ -137,6 +140,7 @@ public final class SystemKeys {
     public static final Bytes ACCESS = Bytes.utf8("access");
     public static final Bytes TOKEN_SWEEP = Bytes.utf8("token-sweep");
     public static final Bytes TOKENS_COUNTED = Bytes.utf8("tokens-counted");
+    public static final Bytes LEASES_COUNTED = Bytes.utf8("leases-counted");
     public static final Bytes LOGINS = Bytes.utf8("login/");
     public static final Bytes HOOK_COUNT = Bytes.utf8("hooks");
     public static final Bytes HOOKS_TOLD = Bytes.utf8("hook-told/");
@@ -188,6 +192,8 @@ public final class SystemKeys {
     private static final Bytes ROLLOUT_READER = Bytes.utf8("rollout-reader/");
     private static final Bytes QUOTA = Bytes.utf8("quota/");
     private static final Bytes HELD = Bytes.utf8("held/");
+    private static final Bytes SHARE = Bytes.utf8("share/");
+    private static final Bytes SHARE_ITEM = Bytes.utf8("share-item/");
     private static final Bytes ACCESS_COUNTS = Bytes.utf8("access/");
     public static final Bytes LEASE_OWNERS = Bytes.utf8("lease-owner/");
     public static final Bytes OWNERS = Bytes.utf8("owner/");
@@ -242,6 +248,14 @@ public final class SystemKeys {
 
     public static Bytes held(String kind, String user) {
         return named(HELD, kind + "/" + user);
+    }
+
+    public static Bytes shareAccount(String kind, String holder) {
+        return named(SHARE, kind + "/" + holder);
+    }
+
+    public static Bytes shareItem(String kind, String holder, long sequence) {
+        return numbered(named(SHARE_ITEM, kind + "/" + holder), sequence);
     }
 
     public static Bytes accessCount(String kind) {

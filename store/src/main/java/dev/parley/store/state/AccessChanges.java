@@ -12,7 +12,6 @@ import dev.parley.store.data.Version;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Access.Family;
 import dev.parley.store.view.Access.Mode;
-import dev.parley.store.view.Holdings;
 import dev.parley.store.view.Ownership;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -51,13 +50,11 @@ final class AccessChanges {
     }
 
     /** The refusal of a new entry in a family that is full. From level 14, {@link TokenLimits} decides about tokens. */
-    Optional<Outcome> limitRefusal(Family family, String name) {
+    Optional<Outcome> limitRefusal(Family family, String name, String creator) {
         if (family == Family.TOKEN && run.formatLevel() >= EntryCodec.LEVEL_OF_INTEGRATIONS) {
             return Optional.empty();
         }
-        return revisionOf(family, name) == 0 && count(family) >= family.countMax()
-                ? Optional.of(new Outcome.LimitReached(family.text() + "s", family.countMax()))
-                : Optional.empty();
+        return revisionOf(family, name) == 0 ? run.limitRefusal(family.limit(), 1, creator) : Optional.empty();
     }
 
     /** A new user must be the first change, because clearing its name can commit revisions. */
@@ -75,18 +72,26 @@ final class AccessChanges {
         changes.add(new Change(Keyspace.ACCESS, family.keyOf(name)));
     }
 
+    /** Counts a new entry toward its creator's share. A token counts toward the share of its user instead. */
+    void addToShare(Family family, String name, String creator) {
+        if (family != Family.TOKEN && run.formatLevel() >= EntryCodec.LEVEL_OF_SHARES) {
+            run.addToShare(family.limit(), Key.of(name), creator);
+        }
+    }
+
     /** Deletes an entry that exists. The commit deletes the tokens of deleted users. */
     void delete(Family family, String name) {
         if (family == Family.TOKEN) {
             TokenLimits.transfer(run, name, "");
+        } else {
+            run.removeFromShare(family.limit(), Key.of(name));
         }
         run.map().put(Keyspace.ACCESS, family.keyOf(name), new Version.Tombstone(run.nextRevision()));
         addToCount(family, -1);
         changes.add(new Change(Keyspace.ACCESS, family.keyOf(name)));
         if (family == Family.USER) {
             deletedUsers.add(name);
-            // The user's leases live on, but a new user of this name does not hold them.
-            Holdings.LEASES.add(run.map(), name, -Holdings.LEASES.of(run.map(), name));
+            LeaseCounts.retire(run, name);
         }
     }
 

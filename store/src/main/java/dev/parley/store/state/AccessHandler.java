@@ -310,11 +310,14 @@ final class AccessHandler {
         var changes = new AccessChanges(run);
         long former = changes.revisionOf(family, name);
         Optional<Outcome> refusal = KeyHandler.preconditionRefusal(Key.of(name), former, precondition)
-                .or(() -> changes.limitRefusal(family, name));
+                .or(() -> changes.limitRefusal(family, name, submission.user()));
         if (refusal.isPresent()) {
             return refusal.get();
         }
         changes.put(family, name, content);
+        if (former == 0) {
+            changes.addToShare(family, name, submission.user());
+        }
         changes.commit(submission);
         return new Outcome.AccessStored(run.revision(), former == 0);
     }

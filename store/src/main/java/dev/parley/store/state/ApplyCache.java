@@ -3,14 +3,17 @@ package dev.parley.store.state;
 import dev.parley.store.access.Rights;
 import dev.parley.store.data.MapView;
 import dev.parley.store.view.Access;
+import dev.parley.store.view.ShareAccounts;
+import dev.parley.store.view.ShareQueue;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
 /**
  * Keeps what nearly every batch needs, so that it is not decoded from the tables again: the mode of access control, the users' permissions,
- * the guards and the quotas. The cache changes no outcome. Each change of a user, a role or the mode makes a new {@link Access.State}, at
- * which the permissions are forgotten. For the states of one log, on one thread.
+ * the guards, the quotas and the accounts of shares. The cache changes no outcome. Each change of a user, a role or the mode makes a new
+ * {@link Access.State}, at which the permissions are forgotten. For the states of one log, on one thread.
  */
 public final class ApplyCache {
     private final Map<String, Rights> byUser = new HashMap<>();
@@ -19,6 +22,7 @@ public final class ApplyCache {
     private Optional<Access.State> lastState = Optional.empty();
     private Optional<GuardIndex> lastGuards = Optional.empty();
     private Optional<QuotaIndex> lastQuotas = Optional.empty();
+    private Map<ShareQueue.Kind, ShareAccounts> lastShares = new EnumMap<>(ShareQueue.Kind.class);
     private long lastIndex;
     private long lastRevision;
 
@@ -37,18 +41,33 @@ public final class ApplyCache {
         return index == lastIndex + 1 ? lastQuotas : Optional.empty();
     }
 
+    /**
+     * As {@link #quotasBefore}. A batch changes the accounts in place, so the cache gives them away: if the batch fails halfway, its
+     * changes must not reach the next attempt.
+     */
+    Map<ShareQueue.Kind, ShareAccounts> takeSharesBefore(long index) {
+        Map<ShareQueue.Kind, ShareAccounts> taken = lastShares;
+        lastShares = new EnumMap<>(ShareQueue.Kind.class);
+        if (index != lastIndex + 1) {
+            taken.clear();
+        }
+        return taken;
+    }
+
     /** Keeps what holds at the end of a batch. An argument is empty if the batch has not read it since its last change. */
     void keep(
             long index,
             long revision,
             Optional<Access.State> state,
             Optional<GuardIndex> guards,
-            Optional<QuotaIndex> quotas) {
+            Optional<QuotaIndex> quotas,
+            Map<ShareQueue.Kind, ShareAccounts> shares) {
         lastIndex = index;
         lastRevision = revision;
         lastState = state;
         lastGuards = guards;
         lastQuotas = quotas;
+        lastShares = shares;
     }
 
     /** @param state that of the map at this revision */

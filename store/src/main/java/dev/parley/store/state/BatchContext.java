@@ -27,8 +27,11 @@ import dev.parley.store.view.Leases;
 import dev.parley.store.view.Leases.Lease;
 import dev.parley.store.view.LimitCheck;
 import dev.parley.store.view.Quotas;
+import dev.parley.store.view.ShareAccounts;
+import dev.parley.store.view.ShareQueue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The batch being applied: where it stands in the log and how far the revision has come in it. */
@@ -43,6 +46,7 @@ final class BatchContext {
     private Optional<GuardIndex> guards;
     private Optional<Access.State> access;
     private Optional<QuotaBook> quotas;
+    private final Map<ShareQueue.Kind, ShareAccounts> shares;
     private final ApplyCache cache;
     private String user = "";
     private String comment = "";
@@ -58,6 +62,7 @@ final class BatchContext {
         this.guards = cache.guardsAt(revision);
         this.map = new HashingStateMap(map, revision);
         this.quotas = cache.quotasBefore(index).map(known -> new QuotaBook(this.map, known));
+        this.shares = cache.takeSharesBefore(index);
         this.index = index;
         this.node = node;
         this.atMillis = atMillis;
@@ -183,6 +188,16 @@ final class BatchContext {
         quotas = Optional.empty();
     }
 
+    /** Whether a full limit takes from its largest holder. Without enforced access control, a client could give any name. */
+    boolean hasShares() {
+        return formatLevel() >= EntryCodec.LEVEL_OF_SHARES && enforcesRights();
+    }
+
+    /** Must not be changed below {@link EntryCodec#LEVEL_OF_SHARES}. */
+    ShareQueue shareQueue(ShareQueue.Kind kind) {
+        return new ShareQueue(map, shares.computeIfAbsent(kind, missing -> ShareAccounts.load(unkept(), missing)));
+    }
+
     /** Notes who asks for the next command, and why. */
     void begin(Submission submission) {
         user = submission.user();
@@ -298,9 +313,10 @@ final class BatchContext {
     /** Writes down how far the revision came; once for the whole batch. */
     void end() {
         quotas.ifPresent(QuotaBook::end);
+        shares.values().forEach(accounts -> accounts.writeTo(map));
         SystemKeys.putNumber(map, SystemKeys.REVISION, revision);
         map.end();
-        cache.keep(index, revision, access, guards, quotas.map(QuotaBook::index));
+        cache.keep(index, revision, access, guards, quotas.map(QuotaBook::index), shares);
     }
 
     /** Whether the stages of roll-outs need fresh evidence. */

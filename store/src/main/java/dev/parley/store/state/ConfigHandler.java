@@ -1,5 +1,6 @@
 package dev.parley.store.state;
 
+import dev.parley.store.access.UserName;
 import dev.parley.store.command.Command.Precondition;
 import dev.parley.store.command.ConfigCommand;
 import dev.parley.store.command.ConfigCommand.CastVote;
@@ -30,6 +31,7 @@ import dev.parley.store.view.ConfigProposal.Verdict;
 import dev.parley.store.view.ConfigProposal.Vote;
 import dev.parley.store.view.ConfigProposals;
 import dev.parley.store.view.ConfigSchemas;
+import dev.parley.store.view.Holdings;
 import dev.parley.store.view.Locks;
 import dev.parley.store.view.Members;
 import dev.parley.store.view.RolloutPart;
@@ -163,9 +165,19 @@ final class ConfigHandler {
         forgetOldest(run, changes);
         changes.addAll(ReviewHandler.proposed(run, proposal));
         ConfigProposals.put(run.map(), proposal, run.nextRevision());
+        if (run.hasShares()) {
+            addToPending(run, proposal, 1);
+        }
         ConfigRevisions.commit(run, submission.author(), changes);
         count(run, proposal.with(new Vote(run.node(), true, "")));
         return new Outcome.Proposed(proposal.id());
+    }
+
+    /** Without access control, an author can be any text, also one that is too long for the name of a cell. */
+    private static void addToPending(BatchContext run, ConfigProposal proposal, int difference) {
+        if (UserName.isValid(proposal.author())) {
+            Holdings.PENDING_PROPOSALS.add(run.map(), proposal.author(), difference);
+        }
     }
 
     private static Change changeOf(ConfigProposal proposal) {
@@ -323,6 +335,7 @@ final class ConfigHandler {
         }
         ComputedChangeHandler.proposalEnded(run, ended);
         ConfigProposals.put(run.map(), ended, run.nextRevision());
+        addToPending(run, ended, -1);
         ConfigRevisions.commit(run, proposal.author(), changes);
     }
 

@@ -103,8 +103,9 @@ final class IssuerHandler {
             return new Outcome.AccessRefused("This sign-in has already been completed.");
         }
         var person = new UserBinding.Person(issuer.name(), signIn.subject());
-        Optional<Outcome> full =
-                changes.limitRefusal(Family.USER, name).or(() -> TokenLimits.refusal(run, submission, name, person));
+        // A node submits the sign-in as the operator, but the person must not get the administrators' reserve.
+        Optional<Outcome> full = changes.limitRefusal(Family.USER, name, name)
+                .or(() -> TokenLimits.refusal(run, submission, name, person));
         if (full.isPresent()) {
             return full.get();
         }

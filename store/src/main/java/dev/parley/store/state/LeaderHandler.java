@@ -1,5 +1,6 @@
 package dev.parley.store.state;
 
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.LeaderCommand.RaiseFormatLevel;
 import dev.parley.store.command.LeaderCommand.Tick;
@@ -15,6 +16,7 @@ import dev.parley.store.view.Members.Member;
 import dev.parley.store.view.Ownership;
 import dev.parley.store.view.RememberedAnswers;
 import dev.parley.store.view.RevisionAges;
+import dev.parley.store.view.ShareQueue;
 import java.util.List;
 
 /** What the leader asks for, and what it does to the log itself. The caller has checked that the epoch is current. */
@@ -46,6 +48,10 @@ final class LeaderHandler {
         JobHandler.tick(run);
         ConfigRevisions.tick(run);
         RememberedAnswers.forgetExpired(run.map());
+        if (run.formatLevel() >= EntryCodec.LEVEL_OF_SHARES) {
+            RememberedAnswers.forgetExpired(run.map(), run.shareQueue(ShareQueue.Kind.RESPONSES));
+        }
+        LeaseCounts.tick(run);
         TokenSweep.tick(run, tick.atMillis());
         RevisionAges.mark(run.map(), run.revision());
         return new Outcome.Acknowledged();

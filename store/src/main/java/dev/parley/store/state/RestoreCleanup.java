@@ -13,6 +13,7 @@ import dev.parley.store.data.Version;
 import dev.parley.store.proof.RevisionGap;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.ConfigProposals;
+import dev.parley.store.view.Holdings;
 import dev.parley.store.view.Leases;
 import dev.parley.store.view.Processes;
 import dev.parley.store.view.RolloutPart;
@@ -88,6 +89,7 @@ public final class RestoreCleanup {
     public static void begin(StateMap map, long revision, boolean isCopy) {
         long before = ClusterState.revision(map);
         ConfigProposals.pending(map).forEach(id -> RolloutPart.removeAll(map, id));
+        Holdings.PENDING_PROPOSALS.clear(map);
         DROPPED_CELLS.forEach(prefix -> removeCells(map, prefix));
         List<Leases.Lease> leases = new ArrayList<>();
         Leases.visit(map, leases::add);

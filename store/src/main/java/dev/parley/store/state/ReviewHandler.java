@@ -72,7 +72,7 @@ final class ReviewHandler {
                 .flatMap(entries -> entriesRefusal(run, author, entries, census))
                 .or(() -> SchemaHandler.refusal(run, author, change.schemas()))
                 .or(() -> SchemaHandler.rolloutInTheWay(run, change.schemas()))
-                .or(() -> Reviews.fullLimit(run.map(), run.revision(), author)
+                .or(() -> Reviews.fullLimit(run.map(), run.revision(), author, run.formatLevel())
                         .flatMap(limit -> makeRoom(run, limit, outdatedReview)))
                 .orElseGet(() -> open(run, author, change.withComment(run.commentOr(change.comment())), census));
     }
@@ -95,19 +95,23 @@ final class ReviewHandler {
                 .or(() -> conditions.refusal(run.map(), run.revision(), author, run.formatLevel()));
     }
 
-    /** At a limit of open reviews, closes the oldest outdated one. Returns a refusal if none is outdated. */
+    /** At a limit of open reviews, closes the oldest outdated ones. Returns a refusal, and closes none, if too few are outdated. */
     private static Optional<Outcome> makeRoom(BatchContext run, Reviews.FullLimit limit, long outdatedReview) {
-        for (Review review : limit.reviews()) {
-            var check = new ReviewCheck(run.map(), run.revision(), review);
-            if (review.awaitsDecision(run.map())
-                    && (review.id() == outdatedReview || check.outdated().isPresent())) {
-                run.commit(
-                        "", close(run, review.withStatus(new Review.Status.Rejected("", "The review was outdated."))));
-                return Optional.empty();
-            }
+        List<Review> outdated = limit.reviews().stream()
+                .filter(review -> review.awaitsDecision(run.map()))
+                .filter(review -> review.id() == outdatedReview
+                        || new ReviewCheck(run.map(), run.revision(), review)
+                                .outdated()
+                                .isPresent())
+                .limit(limit.excess())
+                .toList();
+        if (outdated.size() < limit.excess()) {
+            return Optional.of(limit.refusal());
         }
-        return Optional.of(
-                new Outcome.LimitReached(limit.name(), limit.reviews().size()));
+        for (Review review : outdated) {
+            run.commit("", close(run, review.withStatus(new Review.Status.Rejected("", "The review was outdated."))));
+        }
+        return Optional.empty();
     }
 
     private static Outcome open(BatchContext run, String author, ReviewedChange change, Optional<Census> census) {
@@ -126,7 +130,9 @@ final class ReviewHandler {
         if (kept.size() < Limits.REVIEWS_KEPT_MAX) {
             return List.of();
         }
-        Review oldest = kept.stream().filter(Review::isClosed).findFirst().orElseThrow();
+        List<Review> closed = kept.stream().filter(Review::isClosed).toList();
+        Review oldest =
+                run.hasShares() ? ListEviction.oldestOfLargestHolder(closed, Review::author) : closed.getFirst();
         RolloutPart.removeAll(run.map(), oldest.id());
         List<Key> keys = List.of(Reviews.keyOf(oldest.id()), Reviews.changeKeyOf(oldest.id()));
         keys.forEach(key -> run.map().put(Keyspace.CONFIG_REVIEW, key, new Version.Tombstone(run.nextRevision())));

@@ -137,22 +137,14 @@ final class RolloutHandler {
         return List.of(new Change(Keyspace.CONFIG_ROLLOUT, key));
     }
 
-    /** With the oldest that ended goes what it left behind of paths that do not exist any more. */
+    /** With the roll-out that is forgotten goes what it left behind of paths that do not exist any more. */
     private static void forgetOldest(BatchContext run, List<Change> written) {
         long count = SystemKeys.number(run.map(), SystemKeys.ROLLOUT_COUNT, 0);
         if (count < Limits.ROLLOUTS_KEPT_MAX) {
             SystemKeys.putNumber(run.map(), SystemKeys.ROLLOUT_COUNT, count + 1);
             return;
         }
-        List<Rollout> oldest = new ArrayList<>(1);
-        run.map().scan(Keyspace.CONFIG_ROLLOUT, KeyRange.ALL, run.revision(), false, (key, live) -> {
-            Rollout found = Rollout.of(live);
-            if (!found.isUnderWay()) {
-                oldest.add(found);
-            }
-            return oldest.isEmpty();
-        });
-        Rollout forgotten = oldest.getFirst();
+        Rollout forgotten = toForget(run);
         delete(run, new Change(Keyspace.CONFIG_ROLLOUT, Rollouts.keyOf(forgotten.id())), written);
         Rollouts.forgetReaders(run.map(), forgotten.id());
         ReviewHandler.rolloutForgotten(run, forgotten);
@@ -169,6 +161,21 @@ final class RolloutHandler {
                 delete(run, trail, written);
             }
         }
+    }
+
+    private static Rollout toForget(BatchContext run) {
+        // Only the ids are collected, because the paths of one roll-out can take a megabyte.
+        record Ended(long id, String author) {}
+        List<Ended> ended = new ArrayList<>();
+        run.unkept().scan(Keyspace.CONFIG_ROLLOUT, KeyRange.ALL, run.revision(), false, (key, live) -> {
+            Rollout found = Rollout.of(live);
+            if (!found.isUnderWay()) {
+                ended.add(new Ended(found.id(), found.author()));
+            }
+            return ended.isEmpty() || run.hasShares();
+        });
+        long id = ListEviction.oldestOfLargestHolder(ended, Ended::author).id();
+        return Rollouts.find(run.map(), id).orElseThrow();
     }
 
     private static boolean isThere(BatchContext run, Change change) {

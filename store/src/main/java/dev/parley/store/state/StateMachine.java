@@ -47,6 +47,7 @@ import dev.parley.store.view.LogWriters;
 import dev.parley.store.view.LogWriters.Writer;
 import dev.parley.store.view.Logins;
 import dev.parley.store.view.RememberedAnswers;
+import dev.parley.store.view.ShareQueue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -139,14 +140,27 @@ public final class StateMachine {
         }
         run.begin(submission);
         Optional<Idempotency> idempotency = submission.idempotency();
-        Optional<Outcome> recalled =
-                idempotency.flatMap(request -> RememberedAnswers.recall(run.map(), run.formatLevel(), request));
+        return idempotency.isPresent() ? decideOnce(run, submission, idempotency.get()) : decide(run, submission);
+    }
+
+    private static Outcome decideOnce(BatchContext run, Submission submission, Idempotency request) {
+        RememberedAnswers.Slot slot = RememberedAnswers.slotOf(run.map(), run.formatLevel(), request.key());
+        Optional<Outcome> recalled = RememberedAnswers.recall(run.map(), slot, request);
         if (recalled.isPresent()) {
             return recalled.get();
         }
+        long usersAsOf = run.access().since();
         Outcome outcome = decide(run, submission);
-        idempotency.ifPresent(
-                request -> RememberedAnswers.remember(run.map(), run.formatLevel(), run.revision(), request, outcome));
+        if (run.access().since() != usersAsOf) { // the command may have created or deleted its own user
+            slot = RememberedAnswers.slotOf(run.map(), run.formatLevel(), request.key());
+        }
+        var answer = new RememberedAnswers.Answer(request.fingerprint(), run.revision(), outcome);
+        if (run.hasShares()) {
+            RememberedAnswers.remember(
+                    run.map(), slot, answer, run.shareQueue(ShareQueue.Kind.RESPONSES), submission.user());
+        } else {
+            RememberedAnswers.remember(run.map(), slot, answer);
+        }
         return outcome;
     }
 

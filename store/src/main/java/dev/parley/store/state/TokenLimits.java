@@ -17,27 +17,40 @@ import java.util.TreeMap;
 
 /**
  * Decides whether a user gets another token. The cluster's number of tokens is bounded, but the bound depends on who asks, so that nobody
- * can lock the others out: it is lowest for a user who has many tokens, lower for people than for other users, and highest for a request
- * with the cluster secret. The reserves lie above {@link CountedLimit#TOKENS}, so they also exist in a cluster that was full before level 14.
+ * can lock the others out: it is lowest for a user who has many tokens, lower for people than for other users, higher for the role root,
+ * and highest for a request with the cluster secret. The reserves lie above {@link CountedLimit#TOKENS}, so they also exist in
+ * a cluster that was full before level 14.
  */
 final class TokenLimits {
     private static final int WITHHELD_FROM_PEOPLE = CountedLimit.TOKENS.max() / 10;
+
+    /** Below the ceiling, so that a program with the role root cannot lock out the cluster secret. */
+    private static final int MAX_FOR_ROOT = CountedLimit.TOKENS.max() + CountedLimit.TOKENS.max() / 4;
 
     private TokenLimits() {}
 
     static Optional<Outcome> refusal(BatchContext run, Submission submission, String user, UserBinding binding) {
         boolean isPerson = binding instanceof UserBinding.Person;
         long max = CountedLimit.TOKENS.max();
+        boolean isOwnShare = false;
         if (startCounting(run)) {
             // A node submits a sign-in as the operator, but on behalf of the person.
-            var claimant = new Claimant(user, !isPerson && submission.user().equals(Submission.OPERATOR));
-            max = CountedLimit.TOKENS.maxFor(claimant, Holdings.TOKENS.of(run.map(), user));
+            boolean isOperator = submission.user().equals(Submission.OPERATOR);
+            var claimant = new Claimant(user, !isPerson && isOperator);
+            long held = Holdings.TOKENS.of(run.map(), user);
+            boolean isShareUsedUp = CountedLimit.TOKENS.isShareUsedUp(claimant, held);
+            boolean hasRootReserve = run.hasShares()
+                    && !isShareUsedUp
+                    && !isOperator
+                    && run.rightsOf(submission.user()).isUnlimited();
+            max = hasRootReserve ? MAX_FOR_ROOT : CountedLimit.TOKENS.maxFor(claimant, held);
+            isOwnShare = isShareUsedUp && run.formatLevel() >= EntryCodec.LEVEL_OF_SHARES;
         } else if (!isPerson) {
             return Optional.empty(); // AccessChanges applies the single limit of the former levels
         }
         max -= isPerson ? WITHHELD_FROM_PEOPLE : 0;
         return new AccessChanges(run).count(Family.TOKEN) >= max
-                ? Optional.of(new Outcome.LimitReached(CountedLimit.TOKENS.text(), max))
+                ? Optional.of(new Outcome.LimitReached(CountedLimit.TOKENS.text(), max, isOwnShare))
                 : Optional.empty();
     }
 

@@ -97,18 +97,18 @@ public final class Access {
 
     /** The kinds of entries, each with its own names. */
     public enum Family {
-        USER("user", CountedLimit.USERS.max(), Access::user),
-        ROLE("role", CountedLimit.ROLES.max(), Access::role),
-        TOKEN("token", CountedLimit.TOKENS.max(), Access::token),
-        ISSUER("issuer", CountedLimit.ISSUERS.max(), Access::issuer);
+        USER("user", CountedLimit.USERS, Access::user),
+        ROLE("role", CountedLimit.ROLES, Access::role),
+        TOKEN("token", CountedLimit.TOKENS, Access::token),
+        ISSUER("issuer", CountedLimit.ISSUERS, Access::issuer);
 
         private final String text;
-        private final int countMax;
+        private final CountedLimit limit;
         private final BiFunction<String, Version.Live, Entry> decode;
 
-        Family(String text, int countMax, BiFunction<String, Version.Live, Entry> decode) {
+        Family(String text, CountedLimit limit, BiFunction<String, Version.Live, Entry> decode) {
             this.text = text;
-            this.countMax = countMax;
+            this.limit = limit;
             this.decode = decode;
         }
 
@@ -116,8 +116,8 @@ public final class Access {
             return text;
         }
 
-        public int countMax() {
-            return countMax;
+        public CountedLimit limit() {
+            return limit;
         }
 
         public Key keyOf(String name) {

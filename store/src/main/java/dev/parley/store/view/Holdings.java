@@ -2,21 +2,27 @@ package dev.parley.store.view;
 
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Holding;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.StateMap;
 import dev.parley.store.data.SystemKeys;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 
-/** How many items of a kind each user holds, so that a user who holds many can be stopped before the others are. Kept from level 14. */
+/**
+ * Counts each user's items of the kinds that are too numerous to be counted on demand, so that a user who holds many can be stopped before
+ * the others are.
+ */
 public enum Holdings {
+    /** Counted from level 14. */
     TOKENS("token"),
-    /** Leases that were granted below level 14 are not counted, so a count can be too low. */
-    LEASES("lease");
-
-    public record Holder(String user, long count) {}
+    /**
+     * Counted from level 14. Until the first tick at level 23, the counts leave out older leases and those of deleted users. From then
+     * on, a deleted user's leases count under the {@linkplain Ownership#retired retired name}.
+     */
+    LEASES("lease"),
+    /** Counted from level 23, while access control is enforced. A count is too low until all earlier proposals are decided. */
+    PENDING_PROPOSALS("proposal");
 
     private final String kind;
 
@@ -28,6 +34,11 @@ public enum Holdings {
         return SystemKeys.number(view, SystemKeys.held(kind, user), 0);
     }
 
+    /** Includes what deleted users of this name have left, so that creating a user anew gives it no new share. */
+    public long ofName(MapView view, String user) {
+        return of(view, user) + of(view, Ownership.retired(user));
+    }
+
     public void add(StateMap map, String user, long difference) {
         long before = of(map, user);
         if (before + difference > 0) {
@@ -37,14 +48,18 @@ public enum Holdings {
         }
     }
 
-    /** The user who holds the most. */
-    public Optional<Holder> largest(MapView view) {
+    /** What each user holds, in the order of their names. */
+    public List<Holding> all(MapView view) {
         Bytes prefix = SystemKeys.held(kind, "");
-        List<Holder> holders = new ArrayList<>();
+        List<Holding> holdings = new ArrayList<>();
         view.cells(
                 prefix,
                 (name, count) ->
-                        holders.add(new Holder(name.utf8().substring(prefix.size()), new BinaryReader(count).i64())));
-        return holders.stream().max(Comparator.comparingLong(Holder::count));
+                        holdings.add(new Holding(name.utf8().substring(prefix.size()), new BinaryReader(count).i64())));
+        return holdings;
+    }
+
+    public void clear(StateMap map) {
+        all(map).forEach(holding -> map.removeCell(SystemKeys.held(kind, holding.user())));
     }
 }

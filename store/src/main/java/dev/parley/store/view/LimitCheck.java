@@ -1,33 +1,28 @@
 package dev.parley.store.view;
 
-import dev.parley.store.access.AccessKind;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Claimant;
 import dev.parley.store.data.CountedLimit;
+import dev.parley.store.data.Holding;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.SystemKeys;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 
 /** Applies the {@linkplain CountedLimit counted limits} to the replicated state. */
 public record LimitCheck(MapView view, long revision) {
-    /** How many items exist; empty if they are not part of the replicated state. */
+    /** How much is in use, in the unit of the limit; empty if its items are not part of the replicated state. */
     public OptionalLong used(CountedLimit limit) {
         long used =
                 switch (limit) {
                     case ROLLOUTS -> Rollouts.underWay(view).size();
-                    case OPEN_REVIEWS ->
-                        Reviews.all(view, revision).stream()
-                                .filter(review -> !review.isClosed())
-                                .count();
+                    case OPEN_REVIEWS -> Reviews.open(view, revision).size();
                     case PENDING_PROPOSALS -> ConfigProposals.pending(view).size();
                     case SCHEMAS -> view.count(Keyspace.CONFIG_SCHEMA, KeyRange.ALL, revision);
                     case PROTECTIONS -> Protections.all(view, revision).size();
@@ -42,15 +37,11 @@ public record LimitCheck(MapView view, long revision) {
                     case TOKENS -> count(Access.Family.TOKEN);
                     case ISSUERS -> count(Access.Family.ISSUER);
                     case MEMBERS -> Members.all(view).size();
-                    case CHANNELS,
-                            ROOMS,
-                            CHANNEL_DELETIONS,
-                            ROOM_DELETIONS,
-                            GROUP_MEMBERS,
-                            CHAT_CLIENTS,
-                            CONNECTIONS,
-                            CONNECTION_BYTES,
-                            DESCRIPTORS -> -1;
+                    case REMEMBERED_RESPONSES, REMEMBERED_RESPONSE_BYTES -> RememberedAnswers.used(view, limit.unit());
+                    case REPORTS -> SystemKeys.number(view, SystemKeys.CONFIG_ACK_COUNT, 0);
+                    case LISTED_ROLLOUTS -> SystemKeys.number(view, SystemKeys.ROLLOUT_COUNT, 0);
+                    case KEPT_REVIEWS -> Reviews.all(view, revision).size();
+                    default -> -1;
                 };
         return used < 0 ? OptionalLong.empty() : OptionalLong.of(used);
     }
@@ -66,39 +57,46 @@ public record LimitCheck(MapView view, long revision) {
                 : Claimant.ANONYMOUS;
     }
 
+    /**
+     * The users who hold the most, largest first. Items without a known holder are left out, and a deleted user appears under its
+     * {@linkplain Ownership#retired retired name}. Visits up to 13,000 items.
+     */
+    public List<Holding> largestHolders(CountedLimit limit, int countMax) {
+        return new LimitHolders(view, revision)
+                .all(limit).stream()
+                        .filter(holding -> !holding.user().isEmpty())
+                        .sorted(Holding.LARGEST_FIRST)
+                        .limit(countMax)
+                        .toList();
+    }
+
     /** Why the user cannot create so many further items; empty if there is room. */
     public Optional<Outcome> refusal(CountedLimit limit, long added, String user, int formatLevel) {
+        return reached(limit, added, user, formatLevel).map(Outcome.class::cast);
+    }
+
+    Optional<Outcome.LimitReached> reached(CountedLimit limit, long added, String user, int formatLevel) {
         long total = used(limit).orElseThrow() + added;
         if (added == 0 || total <= limit.max()) {
             return Optional.empty();
         }
-        int max = limit.share() == 0
-                ? limit.max()
-                : limit.maxFor(claimant(user, formatLevel), held(limit, user) + added - 1);
-        return total <= max ? Optional.empty() : Optional.of(new Outcome.LimitReached(limit.text(), max));
+        Claimant claimant = hasReserve(limit, formatLevel) ? claimant(user, formatLevel) : Claimant.ANONYMOUS;
+        boolean hasShares = formatLevel >= EntryCodec.LEVEL_OF_SHARES;
+        long held = claimant.user().isEmpty() || claimant.isAdministrator()
+                ? 0
+                : new LimitHolders(view, revision).heldBy(limit, user, hasShares) + added - 1;
+        int max = limit.maxFor(claimant, held);
+        return total <= max
+                ? Optional.empty()
+                : Optional.of(
+                        new Outcome.LimitReached(limit.text(), max, hasShares && limit.isShareUsedUp(claimant, held)));
     }
 
-    /** Visits all items of the kind, which is affordable because only a full cluster asks. */
-    private long held(CountedLimit limit, String user) {
-        Stream<String> holders =
-                switch (limit) {
-                    case ROLLOUTS ->
-                        Rollouts.underWay(view).stream()
-                                .flatMap(id -> Rollouts.find(view, id).stream())
-                                .map(Rollout::author);
-                    case PROTECTIONS -> Protections.all(view, revision).stream().map(Protections.Restriction::author);
-                    case FREEZES -> Protections.freezes(view, revision).stream().map(Protections.Restriction::author);
-                    case HOOKS -> owners(AccessKind.HOOK.text());
-                    case PROCESSES -> owners(AccessKind.PROCESS.text());
-                    default -> owners(limit.text());
-                };
-        return holders.filter(user::equals).count();
-    }
-
-    private Stream<String> owners(String kind) {
-        List<String> owners = new ArrayList<>();
-        view.cells(SystemKeys.owner(kind, ""), (name, owner) -> owners.add(owner.utf8()));
-        return owners.stream();
+    private static boolean hasReserve(CountedLimit limit, int formatLevel) {
+        return switch (limit) {
+            case OPEN_REVIEWS, PENDING_PROPOSALS, LEASES, USERS, ROLES -> formatLevel >= EntryCodec.LEVEL_OF_SHARES;
+            default -> limit.share() > 0;
+        };
     }
 
     /** The cell that names the creator of an item that has neither an owner nor an author. */

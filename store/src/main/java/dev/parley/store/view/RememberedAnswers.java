@@ -9,6 +9,9 @@ import dev.parley.store.command.Submission.Idempotency;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.CountedLimit;
+import dev.parley.store.data.CountedLimit.Unit;
+import dev.parley.store.data.Holding;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.MapView;
@@ -21,13 +24,18 @@ import java.util.Optional;
  * Answers given under an Idempotency-Key. Every answer that apply decides is remembered, a refusal too: the same
  * request again gets the first answer, whatever changed since. Kept for {@link Limits#REMEMBERED_FOR} by the age of
  * {@link ClusterClock}, but never more than {@link Limits#REMEMBERED_ANSWERS_MAX} of them or {@link
- * Limits#REMEMBERED_ANSWERS_BYTES_MAX}; the oldest go first.
+ * Limits#REMEMBERED_ANSWERS_BYTES_MAX}.
+ *
+ * <p>From level 23, while access control is enforced, an answer belongs to its user and waits in a {@link ShareQueue}, so a user who fills
+ * the memory loses its own answers. All other answers wait in one common order, from which the oldest goes first. Each of the two has the
+ * whole limit to itself: the older answers have no known holder, so any eviction among them could hit an innocent user. Both are in use
+ * together only for ten minutes after an upgrade or a change of the mode.
  */
 public final class RememberedAnswers {
     private RememberedAnswers() {}
 
     /** An answer by its Idempotency-Key. */
-    private record Answer(Bytes fingerprint, long revision, Outcome outcome) {
+    public record Answer(Bytes fingerprint, long revision, Outcome outcome) {
         Bytes encode() {
             return new BinaryWriter(128)
                     .shortBytes(fingerprint.unsafeArray())
@@ -41,6 +49,13 @@ public final class RememberedAnswers {
             return new Answer(in.shortBytes(), in.i64(), OutcomeCodec.decode(in.rest()));
         }
     }
+
+    /**
+     * Where the answer to an Idempotency-Key is stored.
+     *
+     * @param creationOfUser the revision that created the key's user, which tells users of one name apart; 0 if only the name counts
+     */
+    public record Slot(String key, long creationOfUser, Bytes cell) {}
 
     /** A place in the order in which answers were given. */
     private record Place(long ageMillis, int bytes, Bytes cell) {
@@ -82,22 +97,18 @@ public final class RememberedAnswers {
 
     /** Whether a request under this Idempotency-Key was answered, as far as the view reaches. */
     public static boolean has(MapView view, String idempotencyKey) {
-        return stored(view, ClusterState.formatLevel(view), idempotencyKey).isPresent();
+        return stored(view, slotOf(view, ClusterState.formatLevel(view), idempotencyKey))
+                .isPresent();
     }
 
     /** The first answer, or the refusal of a key used for something else; empty when the key is new. */
-    public static Optional<Outcome> recall(StateMap map, int formatLevel, Idempotency request) {
-        forgetExpired(map);
-        return find(map, formatLevel, request);
-    }
-
-    /** As {@link #recall}, for who only looks: it finds what is about to be forgotten, too. */
     public static Optional<Outcome> find(MapView view, Idempotency request) {
-        return find(view, ClusterState.formatLevel(view), request);
+        return recall(view, slotOf(view, ClusterState.formatLevel(view), request.key()), request);
     }
 
-    private static Optional<Outcome> find(MapView view, int formatLevel, Idempotency request) {
-        return stored(view, formatLevel, request.key()).map(answer -> {
+    /** As {@link #find}. No answer is past its time, because only a tick advances the age, and that tick forgets the expired ones. */
+    public static Optional<Outcome> recall(MapView view, Slot slot, Idempotency request) {
+        return stored(view, slot).map(answer -> {
             boolean sameRequest = answer.fingerprint().equals(request.fingerprint());
             return sameRequest
                     ? new Outcome.Replayed(answer.revision(), answer.outcome())
@@ -105,17 +116,22 @@ public final class RememberedAnswers {
         });
     }
 
-    private static Optional<Answer> stored(MapView view, int formatLevel, String key) {
-        long created = creationOfUser(view, formatLevel, key);
-        Optional<Bytes> content = view.cell(cellOf(key, created));
-        if (content.isPresent() || created == 0) {
+    private static Optional<Answer> stored(MapView view, Slot slot) {
+        Optional<Bytes> content = view.cell(slot.cell());
+        if (content.isPresent() || slot.creationOfUser() == 0) {
             return content.map(Answer::decode);
         }
         // An answer from before the upgrade is stored under the name alone, which an earlier user may have had.
-        return view.cell(cellOf(key, 0)).map(Answer::decode).filter(answer -> answer.revision() >= created);
+        return view.cell(cellOf(slot.key(), 0))
+                .map(Answer::decode)
+                .filter(answer -> answer.revision() >= slot.creationOfUser());
     }
 
-    /** The revision that created the user of a key, which tells users of one name apart. It is 0 if only the name counts. */
+    public static Slot slotOf(MapView view, int formatLevel, String key) {
+        long creationOfUser = creationOfUser(view, formatLevel, key);
+        return new Slot(key, creationOfUser, cellOf(key, creationOfUser));
+    }
+
     private static long creationOfUser(MapView view, int formatLevel, String key) {
         return Submission.userIn(key)
                 .filter(user -> formatLevel >= EntryCodec.LEVEL_OF_PLANS && UserName.isValid(user))
@@ -128,9 +144,38 @@ public final class RememberedAnswers {
         return SystemKeys.answer(creationOfUser == 0 ? key : key + "\t" + creationOfUser);
     }
 
-    public static void remember(StateMap map, int formatLevel, long revision, Idempotency request, Outcome outcome) {
-        Bytes cell = cellOf(request.key(), creationOfUser(map, formatLevel, request.key()));
-        Bytes content = new Answer(request.fingerprint(), revision, outcome).encode();
+    /** How much is in use of the limit that the next answer counts against. */
+    static long used(MapView view, Unit unit) {
+        if (ClusterState.formatLevel(view) >= EntryCodec.LEVEL_OF_SHARES
+                && Access.state(view).mode() == Access.Mode.ENFORCE) {
+            return ShareAccounts.holdings(view, ShareQueue.Kind.RESPONSES, unit).stream()
+                    .mapToLong(Holding::amount)
+                    .sum();
+        }
+        Order order = Order.in(view);
+        return unit == Unit.ITEMS ? order.next() - order.first() : order.bytes();
+    }
+
+    /** Remembers an answer in the share of its holder. */
+    public static void remember(StateMap map, Slot slot, Answer answer, ShareQueue queue, String holder) {
+        Bytes content = answer.encode();
+        map.putCell(slot.cell(), content);
+        queue.add(holder, ClusterClock.ageMillis(map), content.size(), slot.cell());
+        // Bytes come first, because an eviction for them also makes room for an item.
+        evictAbove(map, queue, CountedLimit.REMEMBERED_RESPONSE_BYTES, holder);
+        evictAbove(map, queue, CountedLimit.REMEMBERED_RESPONSES, holder);
+    }
+
+    private static void evictAbove(StateMap map, ShareQueue queue, CountedLimit limit, String spared) {
+        while (queue.total(limit.unit()) > limit.max()) {
+            map.removeCell(queue.evict(limit.unit(), spared).orElseThrow().reference());
+        }
+    }
+
+    /** Remembers an answer without a holder. */
+    public static void remember(StateMap map, Slot slot, Answer answer) {
+        Bytes cell = slot.cell();
+        Bytes content = answer.encode();
         Order order = Order.in(map);
         map.putCell(cell, content);
         map.putCell(
@@ -143,8 +188,14 @@ public final class RememberedAnswers {
         order.writeTo(map);
     }
 
+    /** Forgets the expired answers that have a holder. */
+    public static void forgetExpired(StateMap map, ShareQueue queue) {
+        queue.expire(horizon(map), expired -> map.removeCell(expired.reference()));
+    }
+
+    /** Forgets the expired answers without a holder. */
     public static void forgetExpired(StateMap map) {
-        long horizon = ClusterClock.ageMillis(map) - Limits.REMEMBERED_FOR.toMillis();
+        long horizon = horizon(map);
         Order before = Order.in(map);
         Order order = before;
         while (order.first() < order.next() && placeOf(map, order.first()).ageMillis() < horizon) {
@@ -153,6 +204,10 @@ public final class RememberedAnswers {
         if (!order.equals(before)) {
             order.writeTo(map);
         }
+    }
+
+    private static long horizon(MapView view) {
+        return ClusterClock.ageMillis(view) - Limits.REMEMBERED_FOR.toMillis();
     }
 
     private static Order forgetFirst(StateMap map, Order order) {

@@ -2,6 +2,8 @@ package dev.parley.store.view;
 
 import dev.parley.store.command.CommandCodec;
 import dev.parley.store.command.ConfigCommand.ProposeChecked;
+import dev.parley.store.command.EntryCodec;
+import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ReviewedChange;
 import dev.parley.store.command.SchemaEdit;
 import dev.parley.store.data.BinaryReader;
@@ -27,8 +29,13 @@ public final class Reviews {
     /** Begins a change that has an effect or schemas. Any other change is stored as its command, and no command has this kind. */
     private static final int EXTENDED = 0;
 
-    /** A limit of open reviews that has been reached, with the reviews that count against it, oldest first. */
-    public record FullLimit(String name, List<Review> reviews) {}
+    /**
+     * A limit of open reviews that has been reached.
+     *
+     * @param reviews those that count against the limit, oldest first
+     * @param excess how many of them must be closed to make room for one more
+     */
+    public record FullLimit(Outcome.LimitReached refusal, List<Review> reviews, long excess) {}
 
     private Reviews() {}
 
@@ -56,19 +63,24 @@ public final class Reviews {
         return reviews;
     }
 
+    /** Returns the reviews that are not closed, oldest first. */
+    static List<Review> open(MapView view, long revision) {
+        return all(view, revision).stream().filter(review -> !review.isClosed()).toList();
+    }
+
     /** The limit that keeps the author from opening another review; empty if there is room. */
-    public static Optional<FullLimit> fullLimit(MapView view, long revision, String author) {
-        List<Review> open = all(view, revision).stream()
-                .filter(review -> !review.isClosed())
-                .toList();
+    public static Optional<FullLimit> fullLimit(MapView view, long revision, String author, int formatLevel) {
+        List<Review> open = open(view, revision);
         List<Review> own =
                 open.stream().filter(review -> review.author().equals(author)).toList();
         if (own.size() >= Limits.REVIEWS_OPEN_PER_AUTHOR_MAX) {
-            return Optional.of(new FullLimit("open-reviews-per-author", own));
+            var refusal = new Outcome.LimitReached(
+                    "open-reviews-per-author", own.size(), formatLevel >= EntryCodec.LEVEL_OF_SHARES);
+            return Optional.of(new FullLimit(refusal, own, 1));
         }
-        return open.size() >= CountedLimit.OPEN_REVIEWS.max()
-                ? Optional.of(new FullLimit("open-reviews", open))
-                : Optional.empty();
+        return new LimitCheck(view, revision)
+                .reached(CountedLimit.OPEN_REVIEWS, 1, author, formatLevel)
+                .map(refusal -> new FullLimit(refusal, open, open.size() + 1 - refusal.max()));
     }
 
     /** Returns the change of a review that exists at the revision. Its values are empty once the review is closed. */

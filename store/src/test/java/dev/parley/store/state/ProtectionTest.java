@@ -608,11 +608,18 @@ final class ProtectionTest {
             for (int i = 0; i < Limits.REVIEWS_OPEN_PER_AUTHOR_MAX; i++) {
                 open(author);
             }
-            assertEquals(new Outcome.LimitReached("open-reviews-per-author", 20), as(author, another));
+            assertEquals(new Outcome.LimitReached("open-reviews-per-author", 20, true), as(author, another));
         }
-        assertEquals(new Outcome.LimitReached("open-reviews", 100), as(Submission.OPERATOR, another));
+        for (int i = 0; i < Limits.REVIEWS_OPEN_PER_AUTHOR_MAX; i++) {
+            open(Submission.OPERATOR);
+        }
+        admin(new AccessCommand.PutUser("second-admin", List.of(Access.ROOT), ""));
+        for (int i = 0; i < 10; i++) {
+            open("second-admin");
+        }
+        assertEquals(new Outcome.LimitReached("open-reviews", 130), as("second-admin", another));
         admin(release(delete(POOL)));
-        admin(another);
+        reviewOf(as("second-admin", another));
         assertTrue(Reviews.all(script.map, script.revision()).getFirst().isClosed());
     }
 

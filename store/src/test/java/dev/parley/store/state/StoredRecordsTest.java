@@ -84,7 +84,8 @@ final class StoredRecordsTest {
             view.RememberedAnswers.cellOf view.RememberedAnswers$Answer.encode view.RememberedAnswers$Order.writeTo
             view.RememberedAnswers$Place.encode view.RestartHistory.add view.Review.encode
             view.Reviews.changeKeyOf view.Reviews.encode view.Reviews.keyOf view.RevisionAges.write view.Rollout.encode view.RolloutPart.write
-            view.Rollouts.keyOf view.Rollouts.putUnderWay view.Rollouts$Reader.encode view.Rollouts$Tally.encode view.Workers.put
+            view.Rollouts.keyOf view.Rollouts.putUnderWay view.Rollouts$Reader.encode view.Rollouts$Tally.encode
+            view.ShareAccounts$Account.encode view.ShareQueue$Link.encode view.Workers.put
             """.split("\\s+"));
 
     /** The other classes that assemble bytes. */

@@ -13,12 +13,12 @@ import dev.parley.store.command.Outcome;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.CountedLimit;
+import dev.parley.store.data.Holding;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Holdings;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -63,11 +63,11 @@ final class TokenLimitsTest {
         }
         setTotal(100_000);
         assertEquals(new Outcome.LimitReached("tokens", 100_000), token("ann", Submission.OPERATOR));
-        assertEquals(Optional.empty(), Holdings.TOKENS.largest(script.map));
+        assertEquals(List.of(), Holdings.TOKENS.all(script.map));
 
         upgrade();
         assertEquals(new Outcome.LimitReached("tokens", 100_000), token("orders", "orders"));
-        assertEquals(Optional.of(new Holdings.Holder("orders", 1_000)), Holdings.TOKENS.largest(script.map));
+        assertEquals(List.of(new Holding("orders", 1_000)), Holdings.TOKENS.all(script.map));
         assertInstanceOf(Outcome.AccessStored.class, signIn());
         setTotal(110_000);
         assertInstanceOf(Outcome.LimitReached.class, signIn());

@@ -1,5 +1,6 @@
 package dev.parley.http.etcd;
 
+import dev.parley.http.api.answer.LimitProblems;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.answer.QuotaAnswers;
 import dev.parley.http.message.Problem;
@@ -156,8 +157,8 @@ public final class EtcdFailure extends RuntimeException {
             case Outcome.RangeTooLarge large -> tooLarge();
             case Outcome.AnswerTooLarge large -> tooLarge();
             // etcd's "database space exceeded" would make operators compact and defragment, which does not help here.
-            case Outcome.LimitReached(String limit, var max) ->
-                of(Code.FAILED_PRECONDITION, "the limit of " + max + " " + limit + " has been reached");
+            case Outcome.LimitReached reached ->
+                of(Code.FAILED_PRECONDITION, "the " + LimitProblems.statement(reached));
             case Outcome.QuotaExceeded quota -> of(Code.RESOURCE_EXHAUSTED, QuotaAnswers.sentence(quota));
             case Outcome.LeaseExists exists -> etcd(Code.FAILED_PRECONDITION, "lease already exists");
             case Outcome.KeyMissing missing -> invalid("key not found");

@@ -27,10 +27,8 @@ import dev.parley.store.command.Outcome;
 import dev.parley.store.data.Bounds;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.replica.Replica.Result;
-import dev.parley.store.storage.StateView;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Access.Family;
-import dev.parley.store.view.Holdings;
 import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.List;
@@ -101,7 +99,7 @@ public final class TokenResource implements Resource {
         Result result =
                 request.replica().submit(WriteHeaders.of(request).submission(command, request, content), timeout);
         if (result instanceof Result.Decided(Outcome.LimitReached full, long revision)) {
-            throw limitReached(request, full, revision);
+            throw limitReached(full, revision, command.user());
         }
         if (!(result instanceof Result.Decided(Outcome.AccessStored stored, long revision))) {
             return Outcomes.answer(result, Outcomes.Asked.of(command));
@@ -158,21 +156,13 @@ public final class TokenResource implements Resource {
         return WriteHeaders.of(request).write(request.replica(), command, request, Bytes.EMPTY, params.timeout());
     }
 
-    /** Names the user who holds the most tokens, unless the caller may not know of that user. */
-    private static Problem limitReached(ApiRequest request, Outcome.LimitReached full, long revision) {
+    /** @param user whom the token is for */
+    private static Problem limitReached(Outcome.LimitReached full, long revision, String user) {
         Problem problem = Outcomes.problem(full, revision, Outcomes.Asked.NOTHING);
-        Optional<Holdings.Holder> largest = request.replica().view().flatMap(newest -> {
-            try (StateView view = newest) {
-                return Holdings.TOKENS.largest(view);
-            }
-        });
-        Caller caller = request.caller();
         return problem.withDetail(problem.detail()
-                + largest.filter(holder ->
-                                holder.user().equals(caller.user()) || caller.sees(AccessKind.ACCESS, holder.user()))
-                        .map(holder -> " The user " + holder.user() + " holds " + holder.count()
-                                + " of them. To revoke those, run: parley token remove --user " + holder.user()
-                                + " [--except <id>].")
-                        .orElse(" An administrator can see who holds them with parley token list."));
+                + (full.isOwnShare()
+                        ? " To revoke the tokens of " + user + ", run: parley token remove --user " + user
+                                + " [--except <id>]."
+                        : " An administrator can see who holds them with parley token list."));
     }
 }

@@ -24,7 +24,6 @@ import dev.parley.store.replica.Replica.Result;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Turns the outcome of a command into an answer. Every status of a command is decided here. */
 public final class Outcomes {
@@ -233,7 +232,7 @@ public final class Outcomes {
                                         + " bytes. Read fewer keys in each request."),
                         "/success",
                         "must return at most " + max + " bytes");
-            case Outcome.LimitReached(String limit, long max) -> limitReached(limit, max);
+            case Outcome.LimitReached reached -> limitReached(reached);
             case Outcome.PathConflict(Key path, Key other)
             when !asked.readable().test(other) ->
                 Problem.of(
@@ -426,18 +425,11 @@ public final class Outcomes {
     }
 
     public static Problem limitReached(CountedLimit limit) {
-        return limitReached(limit.text(), limit.max());
+        return limitReached(new Outcome.LimitReached(limit.text(), limit.max()));
     }
 
-    private static Problem limitReached(String limit, long max) {
-        String advice = Stream.of(CountedLimit.values())
-                .filter(counted -> counted.text().equals(limit))
-                .map(counted -> " To make room, " + counted.remedy() + ".")
-                .findFirst()
-                .orElse("");
-        return Problem.of(
-                        ProblemType.LIMIT_REACHED, "The limit of " + max + " " + limit + " has been reached." + advice)
-                .with(json -> json.name("limit").text(limit));
+    public static Problem limitReached(Outcome.LimitReached reached) {
+        return LimitProblems.of(reached);
     }
 
     public static Problem unknown() {

@@ -17,12 +17,18 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Measures how much of each {@link CountedLimit} is used, for the metrics and for {@code parley doctor}. Thread-safe. */
 public final class LimitMeters {
     private static final Logger LOG = LoggerFactory.getLogger(LimitMeters.class);
+
+    /** The alert and {@code doctor} take a full limit for one that refuses. */
+    private static final List<CountedLimit> MEASURED = Stream.of(CountedLimit.values())
+            .filter(limit -> limit.whenFull() == CountedLimit.WhenFull.REFUSES)
+            .toList();
 
     private record Usage(long used, long max) {}
 
@@ -33,7 +39,7 @@ public final class LimitMeters {
 
     LimitMeters(MeterRegistry registry, Replica replica) {
         this.replica = replica;
-        for (CountedLimit limit : CountedLimit.values()) {
+        for (CountedLimit limit : MEASURED) {
             Gauge.builder("parley.limit.used", () -> scraped(limit, Usage::used))
                     .description("How much of each limit is in use.")
                     .tag("limit", limit.text())
@@ -99,7 +105,7 @@ public final class LimitMeters {
         replica.view().ifPresent(view -> {
             try (view) {
                 var check = new LimitCheck(view, view.position().revision());
-                for (CountedLimit limit : CountedLimit.values()) {
+                for (CountedLimit limit : MEASURED) {
                     long max = limit == CountedLimit.LEASES ? LeaseAdmission.leasesMax() : limit.max();
                     check.used(limit).ifPresent(used -> all.put(limit, new Usage(used, max)));
                 }

@@ -34,6 +34,7 @@ import dev.parley.store.data.Key;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.rollout.Census;
 import dev.parley.store.rollout.RolloutPlan;
+import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Review;
 import dev.parley.store.view.ReviewNeeds;
 import dev.parley.store.view.Reviews;
@@ -131,7 +132,9 @@ final class ReviewSubmissions {
     /** The id of the oldest outdated review whose place the new one could take at a limit; 0 if there is none. */
     private long outdatedRival(OpenRead read) {
         var outdated = effects.outdatedIn(request, read);
-        return Reviews.fullLimit(read.view(), read.revision(), request.caller().user()).stream()
+        return Reviews.fullLimit(
+                        read.view(), read.revision(), request.caller().user(), ClusterState.formatLevel(read.view()))
+                .stream()
                 .flatMap(limit -> limit.reviews().stream())
                 .filter(review -> outdated.apply(new ReviewCheck(read.view(), read.revision(), review))
                         .isPresent())

@@ -135,6 +135,9 @@ final class MetricsResourceTest {
         String scrape = server.get("/metrics").body();
         String manual = Files.readString(Path.of("../../docs/reference/limits.md"));
         for (CountedLimit limit : CountedLimit.values()) {
+            if (limit.whenFull() != CountedLimit.WhenFull.REFUSES) {
+                continue;
+            }
             String label = "{limit=\"" + limit.text() + "\"}";
             assertTrue(value(scrape, "parley_limit_used" + label) < value(scrape, "parley_limit_max" + label), label);
             assertTrue(manual.contains("`" + limit.text() + "`"), label);
