@@ -185,6 +185,7 @@ final class GrpcHandler extends Handler.Abstract {
         }
 
         private void serve(Serving.Single single, Message sent) {
+            exchange.scope().caller().requireCredentialAfterBody();
             if (single.deferred().isEmpty()) {
                 exchange.finish(single.answer().apply(sent, exchange.scope()), end);
                 return;

@@ -389,11 +389,7 @@ final class RequestDispatcher {
         /** A 403 would make the client's owner look for a missing permission, although the remedy is a new credential. */
         private Problem unauthenticatedIfRevoked(Problem problem) {
             return problem.type() == ProblemType.FORBIDDEN && isCredentialGone()
-                    ? Problem.of(
-                                    ProblemType.UNAUTHENTICATED,
-                                    "Authorization",
-                                    "The token or certificate expired or was revoked while the request was waiting.")
-                            .withHeader("WWW-Authenticate", "Bearer")
+                    ? Caller.credentialEnded()
                     : problem;
         }
 

@@ -229,6 +229,11 @@ public final class TestServer implements AutoCloseable {
 
     /** Serves a replica that the caller closes, with a clock that the test sets, and may call this machine if the rule allows it. */
     public static TestServer start(Replica replica, AtomicLong epochMillis, Supplier<AddressRule> destinations) {
+        return start(replica, epochMillis, destinations, LOCAL);
+    }
+
+    public static TestServer start(
+            Replica replica, AtomicLong epochMillis, Supplier<AddressRule> destinations, HttpConfig config) {
         long startMillis = epochMillis.get();
         var parts = new Parts(replica);
         parts.environment = new Environment(
@@ -237,7 +242,7 @@ public final class TestServer implements AutoCloseable {
                 () -> "r",
                 new SplittableRandom(7));
         parts.destinations = destinations;
-        return parts.serveWithHooksAndKeys(LOCAL);
+        return parts.serveWithHooksAndKeys(config);
     }
 
     /** Serves a replica that the caller closes, as a node with another key file would. */

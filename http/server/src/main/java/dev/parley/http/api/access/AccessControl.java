@@ -1,5 +1,8 @@
 package dev.parley.http.api.access;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executor;
+import java.util.concurrent.CompletableFuture;
 import dev.parley.coordination.outgoing.Egress;
 import dev.parley.http.api.access.Authenticator.Proof;
 import dev.parley.http.api.caller.Caller;
@@ -36,6 +39,9 @@ import java.util.function.Supplier;
  * cluster enforces none, it costs a request nothing. Any thread.
  */
 public final class AccessControl implements Caller.Judge, AutoCloseable {
+    /** One periodic check for all open requests. It reads the wall clock anew, and so also follows a clock that is set. */
+    private static final Executor EXPIRY_CHECK =
+            CompletableFuture.delayedExecutor(250, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
 
     private final AgreedRights rights;
 
@@ -49,6 +55,7 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
     private final UserShares shares = new UserShares(this::enforces);
     private final Tickets tickets;
     private final Issuers issuers;
+    private volatile boolean closed;
 
     private AccessControl(
             AgreedRights rights,
@@ -103,7 +110,15 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
             control.endForbidden();
             issuers.refreshDueKeys();
         });
+        EXPIRY_CHECK.execute(control::endExpired);
         return control;
+    }
+
+    private void endExpired() {
+        if (!closed) {
+            EXPIRY_CHECK.execute(this::endExpired);
+            open.endExpired();
+        }
     }
 
     /** Makes the changes that this node has applied count for the next request. */
@@ -117,14 +132,14 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
             return false;
         }
         rights.refresh();
-        return !caller.isStillAllowed();
+        return !caller.isStillAllowed() && enforces();
     }
 
     /** Returns why a request that was admitted earlier may not go on, if it may not. */
     public Optional<Replica.Refusal> lateRefusal(Caller caller) {
         // In the other order, a node that catches up in between would turn an outdated denial into a 403.
         Replica.Refusal reason = denial();
-        return caller.isStillAllowed() ? Optional.empty() : Optional.of(reason);
+        return caller.isStillAllowed() || !enforces() ? Optional.empty() : Optional.of(reason);
     }
 
     /**
@@ -171,8 +186,7 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
 
     /** Whether the caller was authenticated by a JWT that has since expired. */
     public boolean hasJwtExpired(Caller caller, Supplier<Optional<String>> authorization) {
-        return caller.endsAtMillis() != 0
-                && caller.endsAtMillis() <= epochMillis.getAsLong()
+        return caller.hasExpired()
                 && authorization.get().filter(authenticator::isUnverifiedJwt).isPresent();
     }
 
@@ -186,6 +200,7 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
     }
 
     /** Whether requests need rights now. */
+    @Override
     public boolean enforces() {
         return rights.are(Mode.ENFORCE);
     }
@@ -320,16 +335,16 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
     /** Without rights it makes no difference who asks, but the audit log names those who say so. */
     private Caller anybody(String address, Object basis, Trail trail, Optional<Proof> proof) {
         proof.ifPresent(known -> trail.by(known.user()));
-        return new Caller("", address, () -> !enforces(), 0, this, basis, trail);
+        return new Caller("", address, () -> !enforces(), 0, 0, this, basis, trail);
     }
 
     private Caller caller(Optional<Proof> proof, String address, Object basis, Trail trail) {
         if (proof.isEmpty()) {
-            return new Caller("", address, () -> true, 0, this, basis, trail);
+            return new Caller("", address, () -> true, 0, 0, this, basis, trail);
         }
         Proof known = proof.get();
         trail.by(known.user());
-        return new Caller(known.user(), address, known.counts(), known.endsAtMillis(), this, basis, trail);
+        return new Caller(known.user(), address, known.counts(), known.endsAtMillis(), known.expiresAtMillis(), this, basis, trail);
     }
 
     /** @throws Problem when this node has not known for too long whether rights have changed */
@@ -427,6 +442,11 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
     }
 
     @Override
+    public boolean hasPassed(long atMillis) {
+        return atMillis <= epochMillis.getAsLong();
+    }
+
+    @Override
     public Object basis() {
         return rights.basis();
     }
@@ -460,6 +480,7 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
 
     @Override
     public void close() {
+        closed = true;
         rights.close();
         issuers.close();
     }

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The rights that the cluster agreed on, as this node has applied them. What was looked up is remembered until one changes. Any thread. */
 final class AgreedRights implements AutoCloseable {
-    /** Also how long at most a token that has expired goes on with an answer that lasts. */
+    /** Also the longest time for which a stream outlasts the instance whose token opened it. */
     private static final Duration FOLLOWED_FOR = Duration.ofMinutes(1);
 
     /** While this node cannot follow the cluster, the last rights that it knew decide, for so long. */

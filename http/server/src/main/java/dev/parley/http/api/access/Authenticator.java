@@ -29,6 +29,16 @@ final class Authenticator {
     record Proof(String user, BooleanSupplier counts, long endsAtMillis, String credential) {
         /** Of whoever knows the secret of the cluster. */
         static final Proof OPERATOR = new Proof(Submission.OPERATOR, () -> true, 0, "operator");
+
+        /**
+         * When the requests that began with this proof must end; 0 for never. As in etcd, a stream outlives its login. The token of a
+         * process lasts as long as its instance, and its end only limits the tokens that are created with it.
+         */
+        long expiresAtMillis() {
+            return endsAtMillis == 0 || credential.startsWith(PASSWORD) || credential.startsWith(PROCESS)
+                    ? 0
+                    : endsAtMillis;
+        }
     }
 
     private static final String TOKEN = "token ";

@@ -1,5 +1,8 @@
 package dev.parley.http.api.access;
 
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.Comparator;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.WebSocketClosing;
@@ -11,10 +14,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
-/** Answers that last: they end when the user loses a right that they took. Any thread. */
+/** Answers that last: they end when the credential expires, or the user loses a right that they took. Any thread. */
 final class OpenAnswers {
     /** @param end cuts the answer off; may take its time */
-    private record Open(Caller caller, Runnable end) {}
+    private record Open(long id, Caller caller, Runnable end) {}
 
     /** Writes a part of a stream. @return whether there will be more */
     @FunctionalInterface
@@ -23,6 +26,12 @@ final class OpenAnswers {
     }
 
     private final Set<Open> all = ConcurrentHashMap.newKeySet();
+
+    /** The answers whose credentials expire, the earliest first. */
+    private final Set<Open> expiring = new ConcurrentSkipListSet<>(
+            Comparator.comparingLong((Open open) -> open.caller().expiresAtMillis()).thenComparingLong(Open::id));
+
+    private final AtomicLong ids = new AtomicLong();
     private final Predicate<Caller> allowed;
 
     /** @param allowed whether somebody may have now what they were given */
@@ -35,8 +44,27 @@ final class OpenAnswers {
         all.forEach(this::endIfForbidden);
     }
 
+    /** As {@link #endForbidden}, but looks only at the answers whose credentials have expired since the last call. */
+    void endExpired() {
+        for (Open open : expiring) {
+            if (!open.caller().hasExpired()) {
+                return;
+            }
+            endIfForbidden(open);
+            expiring.remove(open);
+        }
+    }
+
+    /** @return whether the answer was still open */
+    private boolean remove(Open open) {
+        if (open.caller().expiresAtMillis() != 0) {
+            expiring.remove(open);
+        }
+        return all.remove(open);
+    }
+
     private void endIfForbidden(Open open) {
-        if (!allowed.test(open.caller()) && all.remove(open)) {
+        if (!allowed.test(open.caller()) && remove(open)) {
             Thread.ofVirtual().name("parley-right-ended").start(open.end());
         }
     }
@@ -44,12 +72,15 @@ final class OpenAnswers {
     /** @return forgets it */
     Runnable add(Caller caller, Runnable end) {
         Open open = begin(caller, end);
-        return () -> all.remove(open);
+        return () -> remove(open);
     }
 
     private Open begin(Caller caller, Runnable end) {
-        Open open = new Open(caller, end);
+        Open open = new Open(ids.incrementAndGet(), caller, end);
         all.add(open);
+        if (caller.expiresAtMillis() != 0) {
+            expiring.add(open);
+        }
         endIfForbidden(open); // the right may have been withdrawn since it was asked for
         return open;
     }
@@ -73,7 +104,7 @@ final class OpenAnswers {
             /** An answer either ends by itself or is cut off, never both: whoever takes it from the open ones decides. */
             private boolean run(Writing writing) throws IOException {
                 boolean more = writing.write();
-                if (!more && !all.remove(open)) {
+                if (!more && !remove(open)) {
                     throw new IOException("a permission was revoked");
                 }
                 return more;
@@ -81,7 +112,7 @@ final class OpenAnswers {
 
             @Override
             public void close() {
-                all.remove(open);
+                remove(open);
                 stream.close();
             }
         };

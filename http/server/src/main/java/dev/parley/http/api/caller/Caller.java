@@ -37,6 +37,15 @@ public final class Caller {
             return this;
         }
 
+        default boolean enforces() {
+            return false;
+        }
+
+        /** Whether the wall clock has reached this Unix time. Never blocks. */
+        default boolean hasPassed(long epochMillis) {
+            return false;
+        }
+
         /** As {@link Caller#take}. */
         default Runnable take(String user, UserLimit limit) {
             return () -> {};
@@ -52,6 +61,7 @@ public final class Caller {
     private final Object firstBasis;
     private final BooleanSupplier known;
     private final long endsAtMillis;
+    private final long expiresAtMillis;
     private final String address;
     private final Trail trail;
     private final Set<Need> needs = ConcurrentHashMap.newKeySet(2);
@@ -60,7 +70,7 @@ public final class Caller {
     private final Map<Object, Need> held = new ConcurrentHashMap<>();
 
     private Caller(String user, Judge judge) {
-        this(user, "", () -> true, 0, judge, judge.basis(), Trail.NONE);
+        this(user, "", () -> true, 0, 0, judge, judge.basis(), Trail.NONE);
     }
 
     /**
@@ -68,6 +78,7 @@ public final class Caller {
      * @param address of the client, or of the proxy before it; empty when nobody knows
      * @param known whether what the user showed still counts
      * @param endsAtMillis when it ends by itself, Unix; 0: never
+     * @param expiresAtMillis see {@link #expiresAtMillis}
      * @param basis that of the judge before it was looked at what the user showed
      * @param trail of the request
      */
@@ -76,10 +87,11 @@ public final class Caller {
             String address,
             BooleanSupplier known,
             long endsAtMillis,
+            long expiresAtMillis,
             Judge judge,
             Object basis,
             Trail trail) {
-        this(user, address, false, known, endsAtMillis, judge, basis, trail);
+        this(user, address, false, known, endsAtMillis, expiresAtMillis, judge, basis, trail);
     }
 
     private Caller(
@@ -88,6 +100,7 @@ public final class Caller {
             boolean mistaken,
             BooleanSupplier known,
             long endsAtMillis,
+            long expiresAtMillis,
             Judge judge,
             Object basis,
             Trail trail) {
@@ -97,13 +110,14 @@ public final class Caller {
         this.mistaken = mistaken;
         this.known = known;
         this.endsAtMillis = endsAtMillis;
+        this.expiresAtMillis = expiresAtMillis;
         this.judge = judge;
         this.firstBasis = basis;
     }
 
     /** Somebody who showed a token that counts for nothing. */
     public static Caller mistaken(String address, Judge judge, Trail trail) {
-        return new Caller("", address, true, () -> true, 0, judge, judge.basis(), trail);
+        return new Caller("", address, true, () -> true, 0, 0, judge, judge.basis(), trail);
     }
 
     /** What the audit log is told of this caller's request. */
@@ -128,6 +142,40 @@ public final class Caller {
     /** When what the user showed ends by itself, Unix; 0: never. */
     public long endsAtMillis() {
         return endsAtMillis;
+    }
+
+    /** The Unix time at which the caller's open requests must end, or 0 if they may outlive {@link #endsAtMillis}. */
+    public long expiresAtMillis() {
+        return expiresAtMillis;
+    }
+
+    /** Reads only the clock, so any thread may call this at any rate. */
+    public boolean hasExpired() {
+        return expiresAtMillis != 0 && judge.hasPassed(expiresAtMillis);
+    }
+
+    /**
+     * Checks the credential again once the request's body has arrived, which a client can delay.
+     *
+     * @throws Problem if the credential has expired or was revoked in the meantime
+     */
+    public void requireCredentialAfterBody() {
+        // A thread that serves many connections takes only bodies that came with their heads, and must not read tables.
+        if (Thread.currentThread().isVirtual()
+                && !user.isEmpty()
+                && (hasExpired() || (judge.basis() != firstBasis && !isKnown()))
+                && judge.enforces()) {
+            throw credentialEnded();
+        }
+    }
+
+    /** The refusal of a request whose credential was valid when the request began. */
+    public static Problem credentialEnded() {
+        return Problem.of(
+                        ProblemType.UNAUTHENTICATED,
+                        "Authorization",
+                        "The token or certificate expired or was revoked while the request was waiting.")
+                .withHeader("WWW-Authenticate", "Bearer");
     }
 
     public String address() {
@@ -248,8 +296,12 @@ public final class Caller {
 
     /** Whether the user is still known, and has every right that was {@linkplain #require required} or is {@linkplain #hold held}. */
     public boolean isStillAllowed() {
+        if (hasExpired()) {
+            return false;
+        }
         if (judge.basis() == firstBasis) {
-            return endsAtMillis == 0 || isKnown();
+            // The token of a process has no expiry here, but ends with its instance.
+            return endsAtMillis == expiresAtMillis || isKnown();
         }
         return isKnown()
                 && Stream.concat(needs.stream(), held.values().stream())

@@ -1,5 +1,6 @@
 package dev.parley.http.api.poll;
 
+import dev.parley.http.api.route.ApiRequest;
 import com.google.common.collect.Interner;
 import com.google.common.collect.Interners;
 import com.google.common.util.concurrent.Uninterruptibles;
@@ -28,7 +29,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** Answers a read only when the key has another state than the client knows, or the client's time is over. */
+/** Answers a read only when the key has another state than the client knows, or the client's time or credential is over. */
 public final class LongPoll {
     /** How often a wait checks whether the node stops or the client is gone. */
     private static final Duration CHECK_EVERY = Duration.ofMillis(500);
@@ -74,7 +75,7 @@ public final class LongPoll {
      * @param evaluate makes the answer from the state after the wait
      */
     public Answer await(
-            Request request,
+            ApiRequest request,
             ReadLevel level,
             Keyspace keyspace,
             Key key,
@@ -82,19 +83,20 @@ public final class LongPoll {
             Function<OpenRead, Answer> evaluate) {
         Conditions known = Conditions.of(request);
         long deadline = nanos.getAsLong() + wait.toNanos();
+        LongSupplier nanosLeft = () -> request.caller().hasExpired() ? 0 : deadline - nanos.getAsLong();
         while (true) {
             long seen;
             try (OpenRead read = level.open(replica)) {
                 long modRevision =
                         read.get(keyspace, key).map(Version.Live::modRevision).orElse(0L);
-                if (!known.isKnown(modRevision) || stopping.getAsBoolean() || deadline - nanos.getAsLong() <= 0) {
+                if (!known.isKnown(modRevision) || stopping.getAsBoolean() || nanosLeft.getAsLong() <= 0) {
                     return answer(read, wait, evaluate);
                 }
                 seen = read.revision();
             }
             List<KeyRange> ranges = List.of(KeyRange.single(key));
             request.waits()
-                    .during(() -> awaitChange(keyspace, ranges, seen, () -> deadline - nanos.getAsLong(), () -> {
+                    .during(() -> awaitChange(keyspace, ranges, seen, nanosLeft, () -> {
                         if (request.isClientGone()) {
                             throw clientGone();
                         }
@@ -119,7 +121,7 @@ public final class LongPoll {
      * @return completes on a thread that may block, with a supplier that returns the response or throws what went wrong
      */
     public CompletableFuture<Supplier<Answer>> whenModified(
-            Request request,
+            ApiRequest request,
             ReadLevel level,
             Keyspace keyspace,
             List<KeyRange> ranges,
@@ -134,7 +136,7 @@ public final class LongPoll {
     /** One thread at a time works on a poll: first the thread of the request, and then a new thread after each wait. */
     private final class RangePoll implements SharedWaits.Poll {
         private final CompletableFuture<Supplier<Answer>> response = new CompletableFuture<>();
-        private final Request request;
+        private final ApiRequest request;
         private final ReadLevel level;
         private final SharedWaits.Subject subject;
         private final Duration wait;
@@ -145,7 +147,7 @@ public final class LongPoll {
         private long waitingSince;
 
         RangePoll(
-                Request request,
+                ApiRequest request,
                 ReadLevel level,
                 SharedWaits.Subject subject,
                 Duration wait,
@@ -185,7 +187,7 @@ public final class LongPoll {
 
         @Override
         public long nanosLeft() {
-            return mustEnd.getAsBoolean() ? 0 : deadline - nanos.getAsLong();
+            return mustEnd.getAsBoolean() || request.caller().hasExpired() ? 0 : deadline - nanos.getAsLong();
         }
 
         @Override

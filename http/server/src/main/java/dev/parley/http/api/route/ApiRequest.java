@@ -1,5 +1,6 @@
 package dev.parley.http.api.route;
 
+import dev.parley.store.data.Bytes;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.audit.Trail;
 import dev.parley.http.message.HeapShare;
@@ -56,6 +57,23 @@ public final class ApiRequest extends Request {
     /** The replica as the caller may use it: commands carry the caller's name and are checked against the caller's permissions. */
     public Replica replica() {
         return identity().replica();
+    }
+
+    @Override
+    public Bytes body(int most) {
+        return whileAuthenticated(super.body(most));
+    }
+
+    @Override
+    public Bytes archive(int bytesMax) {
+        return whileAuthenticated(super.archive(bytesMax));
+    }
+
+    private Bytes whileAuthenticated(Bytes body) {
+        if (identity != null) {
+            identity.caller().requireCredentialAfterBody();
+        }
+        return body;
     }
 
     private Identity identity() {

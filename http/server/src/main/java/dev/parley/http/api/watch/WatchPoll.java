@@ -31,7 +31,7 @@ record WatchPoll(WatchStream.Parts parts, WatchedRange range, WatchFeed feed) {
                     return found.get();
                 }
                 Duration left = Duration.ofNanos(deadline - parts.nanos().getAsLong());
-                if (!left.isPositive() || watcher.isStopping()) {
+                if (!left.isPositive() || watcher.isStopping() || parts.caller().hasExpired()) {
                     return lastLook(confirm);
                 }
                 watcher.await(parts.replica(), left.compareTo(SLICE) < 0 ? left : SLICE);
