@@ -77,6 +77,22 @@ final class Certificates {
         return chain;
     }
 
+    /** Whether the signatures of the chain lead to one of the authorities, whether or not a certificate has expired. */
+    static boolean leadsTo(List<X509Certificate> chain, List<X509Certificate> authorities) {
+        List<X509Certificate> rest = new ArrayList<>(chain);
+        Optional<X509Certificate> next = rest.stream().findFirst();
+        while (next.isPresent()) {
+            X509Certificate certificate = next.get();
+            if (authorities.contains(certificate)
+                    || authorities.stream().anyMatch(authority -> isIssuedBy(certificate, authority))) {
+                return true;
+            }
+            rest.remove(certificate);
+            next = rest.stream().filter(issuer -> isIssuedBy(certificate, issuer)).findFirst();
+        }
+        return false;
+    }
+
     private static boolean isIssuedBy(X509Certificate certificate, X509Certificate issuer) {
         if (!certificate.getIssuerX500Principal().equals(issuer.getSubjectX500Principal())) {
             return false;

@@ -31,6 +31,7 @@ public final class NodeTls {
     private final SSLContext serverContext;
     private final SSLContext peerContext;
     private final List<Runnable> connectionChecks = new CopyOnWriteArrayList<>();
+    private final IncomingLinks links = new IncomingLinks(this::certificates);
     private volatile Loaded current;
 
     private record Loaded(
@@ -146,6 +147,10 @@ public final class NodeTls {
     /** Ends the open requests that were admitted by a certificate that is no longer trusted. */
     public void recheckConnections() {
         connectionChecks.forEach(Runnable::run);
+    }
+
+    public IncomingLinks links() {
+        return links;
     }
 
     /** See {@link NodeCertificates#expiry}. */

@@ -1,5 +1,7 @@
 package dev.parley.http.server;
 
+import dev.parley.http.api.cluster.LinkResource;
+import java.util.List;
 import dev.parley.coordination.tls.NodeTls;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
@@ -24,9 +26,17 @@ final class NodesOnly extends Handler.Abstract.NonBlocking {
 
     @Override
     public boolean handle(Request request, Response response, Callback callback) {
-        if (tls.mode().takesPlainText()
-                || !ApiHandler.pathOf(request).startsWith(INTERNAL)
-                || tls.isNode(shown(request))) {
+        String path = ApiHandler.pathOf(request);
+        if (!path.startsWith(INTERNAL)) {
+            return false;
+        }
+        X509Certificate[] chain = shown(request);
+        boolean isNode = tls.isNode(chain);
+        if (isNode && path.equals(LinkResource.PATH)) {
+            ClientEndPoint.of(request)
+                    .ifPresent(link -> tls.links().add(link, List.of(chain), link.address(), link::isOpen));
+        }
+        if (isNode || tls.mode().takesPlainText()) {
             return false;
         }
         errors.answer(

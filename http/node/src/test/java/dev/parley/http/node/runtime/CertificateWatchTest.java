@@ -1,5 +1,8 @@
 package dev.parley.http.node.runtime;
 
+import dev.parley.http.server.HttpReply;
+import java.util.concurrent.Callable;
+import java.io.IOException;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -39,12 +42,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The removal of a CA for clients from a running node. */
+/** The removal of a CA from a running node. */
 @Tag("slow")
 final class CertificateWatchTest {
     @TempDir
     Path directory;
 
+    private TestCertificate nodes;
     private TestCertificate removed;
     private TestCertificate kept;
     private NodeTls tls;
@@ -52,7 +56,7 @@ final class CertificateWatchTest {
 
     @BeforeEach
     void open() throws Exception {
-        TestCertificate nodes = TestCertificate.root("nodes", 100);
+        nodes = TestCertificate.root("nodes", 100);
         removed = TestCertificate.root("removed", 100);
         kept = TestCertificate.root("kept", 100);
         nodes.issue("n1", Usage.NODE, 10, "127.0.0.1").writeWithKey(directory.resolve("node.pem"));
@@ -138,10 +142,64 @@ final class CertificateWatchTest {
         }
     }
 
+    @Test
+    void aLinkOutlivesItsCaAndTheDiagnosisNamesIt() throws Exception {
+        TestCertificate former = TestCertificate.root("former", 100);
+        Files.writeString(directory.resolve("nodes-ca.pem"), nodes.pem() + former.pem());
+        watch.look();
+        var config = new HttpConfig("127.0.0.1", 0, "n1", "test", "1", List.of())
+                .withTls(Optional.of(tls))
+                .withAdmission(new HttpConfig.Admission(true, false, false));
+        try (HttpClient operator = clientOf(kept);
+                HttpClient old = clientWith(former.issue("n2", Usage.NODE, 10));
+                HttpClient renewed = clientWith(nodes.issue("n3", Usage.NODE, 10));
+                TestServer server = TestServer.start(config);
+                Socket oldLink = requestLink(old, server);
+                Socket renewedLink = requestLink(renewed, server)) {
+            Callable<String> diagnosis = () -> send(
+                            operator, "GET", "https://127.0.0.1:" + server.port() + "/v1/diagnosis", "")
+                    .join()
+                    .body();
+            assertFalse(diagnosis.call().contains("removed-ca"));
+
+            Files.writeString(directory.resolve("nodes-ca.pem"), nodes.pem());
+            watch.look();
+
+            String found = diagnosis.call();
+            assertTrue(found.contains("has since been removed, from n2 at 127.0.0.1\""), found);
+            oldLink.shutdownOutput();
+            renewedLink.shutdownOutput();
+            await().atMost(Duration.ofMinutes(1)).until(diagnosis, later -> !later.contains("removed-ca"));
+        }
+    }
+
+    /** The connection is tracked from its request on, so the test needs no gossip on it. */
+    private static Socket requestLink(HttpClient peer, TestServer server) throws IOException {
+        Socket socket = peer.sslContext().getSocketFactory().createSocket("127.0.0.1", server.port());
+        socket.setSoTimeout(60_000);
+        socket.getOutputStream()
+                .write("GET /internal/v1/link HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+        HttpReply.read(socket.getInputStream(), false);
+        return socket;
+    }
+
+    @Test
+    void aLinkWhoseCertificateHasOnlyExpiredIsNotNamed() throws Exception {
+        TestCertificate intermediate = nodes.issue("intermediate", Usage.AUTHORITY, 50);
+        X509Certificate expired = intermediate.issue("n2", Usage.NODE, -1).certificate();
+        X509Certificate foreign = removed.issue("n3", Usage.NODE, 10).certificate();
+        tls.links().add("first", List.of(expired, intermediate.certificate()), "a", () -> true);
+        tls.links().add("second", List.of(foreign, intermediate.certificate()), "b", () -> true);
+
+        assertEquals(List.of("n3 at b"), tls.links().peersOfRemovedAuthorities());
+    }
+
     private HttpClient clientOf(TestCertificate authority) throws Exception {
-        Path file = authority
-                .issue("ann", Usage.CLIENT, 10)
-                .writeWithKey(Files.createTempFile(directory, "client", ".pem"));
+        return clientWith(authority.issue("ann", Usage.CLIENT, 10));
+    }
+
+    private HttpClient clientWith(TestCertificate certificate) throws Exception {
+        Path file = certificate.writeWithKey(Files.createTempFile(directory, "client", ".pem"));
         return HttpClient.newBuilder()
                 .sslContext(ClientTls.context(
                         Optional.of(directory.resolve("nodes-ca.pem")), Optional.of(file), Instant.now()))

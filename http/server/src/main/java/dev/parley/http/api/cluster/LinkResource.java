@@ -19,7 +19,7 @@ import java.util.List;
 
 /** {@code /internal/v1/link}: where other nodes open their links to this one. */
 public final class LinkResource implements Resource {
-    static final String PATH = "/internal/v1/link";
+    public static final String PATH = "/internal/v1/link";
 
     /** Whether the node that opens a link enforces rights. A node without data must know that before it is sent the first message of a chat. */
     public static final String ENFORCES_HEADER = "Parley-Enforces-Rights";

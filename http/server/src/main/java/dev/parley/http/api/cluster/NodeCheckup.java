@@ -191,6 +191,15 @@ public final class NodeCheckup {
                                 + expiry,
                         "renew the certificate or its CA; a running node loads the new files. To renew a certificate"
                                 + " from parley cert create, run that command with the same --out")));
+        config.tls()
+                .map(tls -> tls.links().peersOfRemovedAuthorities())
+                .filter(peers -> !peers.isEmpty())
+                .ifPresent(peers -> findings.add(new NodeFinding(
+                        "removed-ca",
+                        "still has links that were opened with certificates of a CA that has since been removed, from "
+                                + String.join(", ", peers),
+                        "restart the nodes one at a time; that also ends the connections between their ZooKeeper"
+                                + " servers, which outlive their CA too")));
         if (facts.isExposed()) {
             findings.add(new NodeFinding(
                     "exposed",
