@@ -1,5 +1,6 @@
 package dev.parley.http.node;
 
+import dev.parley.http.api.cluster.PublishedSecret;
 import dev.parley.coordination.failure.FailedConnection;
 import dev.parley.coordination.health.DiskStatus;
 import dev.parley.coordination.health.StatusBoard;
@@ -135,6 +136,11 @@ record NodeState(
     @Override
     public OptionalInt entryBytesMax() {
         return progress.entryBytesMax();
+    }
+
+    @Override
+    public boolean acceptsPublishedSecret() {
+        return PublishedSecret.isAmong(setup.config().secret(), setup.config().otherSecrets());
     }
 
     @Override

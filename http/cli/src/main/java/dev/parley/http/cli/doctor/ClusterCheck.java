@@ -94,6 +94,11 @@ public final class ClusterCheck {
                     "access control is off, so anyone who can reach a node can read and write all data",
                     "see docs/operating/security.md to enable TLS and access control; for local"
                             + " development, you can ignore this"));
+        } else if (access.path("mode").asText().equals("observe")) {
+            findings.add(Diagnosis.warning(
+                    "access control only observes, so anyone who can reach a node can still read and write all data",
+                    "give tokens to the clients that parley access report lists on each node, then run parley"
+                            + " access enforce"));
         }
     }
 

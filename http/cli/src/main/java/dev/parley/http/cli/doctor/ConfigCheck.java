@@ -1,5 +1,6 @@
 package dev.parley.http.cli.doctor;
 
+import dev.parley.http.api.cluster.PublishedSecret;
 import dev.parley.coordination.tls.NodeCertificates;
 import dev.parley.http.node.LocalAddress;
 import dev.parley.http.node.config.NodeConfig;
@@ -37,6 +38,9 @@ public final class ConfigCheck {
         check.data();
         check.ports();
         check.certificates();
+        if (PublishedSecret.isAmong(config.secret(), config.otherSecrets())) {
+            check.findings.add(Diagnosis.warning("the node " + PublishedSecret.FINDING, PublishedSecret.REMEDY));
+        }
         return check.findings;
     }
 

@@ -30,6 +30,15 @@ final class ClusterCheckTest {
         assertEquals(List.of(), troubles(READY, STATUS, THREE, ENFORCED));
     }
 
+    @ParameterizedTest
+    @CsvSource({"off, security.md", "observe, parley access enforce"})
+    void aModeThatRefusesNothingGetsAWarning(String mode, String remedy) throws IOException {
+        List<Diagnosis> found = troubles(READY, STATUS, THREE, ENFORCED.replace("enforce", mode));
+
+        assertEquals(List.of(Level.WARNING), found.stream().map(Diagnosis::level).toList());
+        assertTrue(found.getFirst().remedy().contains(remedy), found::toString);
+    }
+
     @Test
     void aHeldFormatLevelIsShownByEveryNode() throws IOException {
         String holding = STATUS.replace("'node'", "'format_level_max':16,'node'");

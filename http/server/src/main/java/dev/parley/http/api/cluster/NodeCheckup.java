@@ -200,6 +200,9 @@ public final class NodeCheckup {
                                 + String.join(", ", peers),
                         "restart the nodes one at a time; that also ends the connections between their ZooKeeper"
                                 + " servers, which outlive their CA too")));
+        if (facts.acceptsPublishedSecret()) {
+            findings.add(new NodeFinding("published-secret", PublishedSecret.FINDING, PublishedSecret.REMEDY));
+        }
         if (facts.isExposed()) {
             findings.add(new NodeFinding(
                     "exposed",

@@ -106,6 +106,11 @@ public interface NodeFacts {
         return false;
     }
 
+    /** See {@link PublishedSecret}. */
+    default boolean acceptsPublishedSecret() {
+        return false;
+    }
+
     /** Size of the files in which this node keeps the state; 0 when it has none. */
     default long tableBytes() {
         return 0;
