@@ -508,7 +508,7 @@ schemas:
     stages: The stages, if the change is a roll-out
     stop_when: The thresholds at which the roll-out stops
     healthy: The health query of the roll-out
-    reason: Why the review is outdated or was rejected
+    reason: Why the review is outdated or was rejected, or which key this node lacks to approve it
     rejected_by: The user who rejected the review
     revision: The revision that committed the release or started the roll-out
     rollout: The id of the roll-out that the last approval started
@@ -545,8 +545,15 @@ schemas:
   SecretList:
     keys: The ids of this node's keys, starting with the key that encrypts new secrets
     items: The entries that contain secrets
+    pending: The secrets of undecided changes that need another key than the current one. They cannot be resealed.
     credentials: Without a prefix, the hooks and issuers whose URL or client secret is sealed or could be
     hidden_outdated: How many hooks and issuers that the user may not read need another key than the current one
+  PendingSecret:
+    path: The path that the change would set
+    kind: review (open or outdated) or proposal (the members are voting)
+    review: The id of the review, if the user may read everything that it changes
+    keys: The ids of the keys that the value's secrets need
+    problem: Why this node cannot decrypt the value
   CredentialEntry:
     kind: hook or issuer
     name: The name of the hook or issuer
@@ -556,8 +563,8 @@ schemas:
   SecretSummary:
     stored: How many entries contain secrets
     unopenable: How many of those entries this node cannot decrypt
-    keys: The ids of the keys that the secrets need
-    missing_keys: The ids of the needed keys that this node lacks
+    keys: The ids of the keys that the secrets need, including those in open reviews
+    missing_keys: The ids of the keys that this node lacks for the stored entries
   SealedSecret:
     sealed: The encrypted secret, to be stored as a configuration value
   Release:

@@ -251,7 +251,8 @@ schemas:
   PlainSecret: {layer: text, (value): text, (sealed): text, (from): text}
   SealedSecret: {sealed: text}
   SecretEntry: {path: text, mod_revision: integer, staged: boolean, keys: [text], (problem): text}
-  SecretList: {revision: integer, keys: [text], items: [SecretEntry], (credentials): [CredentialEntry], (hidden_outdated): integer}
+  SecretList: {revision: integer, keys: [text], items: [SecretEntry], (pending): [PendingSecret], (credentials): [CredentialEntry], (hidden_outdated): integer}
+  PendingSecret: {path: text, kind: text, (review): text, keys: [text], (problem): text}
   CredentialEntry: {kind: text, name: text, (mod_revision): integer, keys: [text], (problem): text}
   SecretSummary: {stored: integer, unopenable: integer, keys: [text], missing_keys: [text]}
   Release: {changes: [ConfigChange], (comment): text, (unchanged): UnchangedSince, (restores): integer}

@@ -75,7 +75,7 @@ export function reviews({ place, params, signal, go }) {
 
 function status(review) {
   switch (review.state) {
-    case 'open': return [
+    case 'open': return review.reason ?? [
       `The change still needs ${count(review.approvals_missing, 'approval')}${review.approver_roles.length ? ` from a user with the role ${review.approver_roles.join(' or ')}` : ''}.`,
       !review.may_approve && ' You cannot approve it: an approver needs permission to make the change, must not be its author, and can approve only once.'];
     case 'outdated': return review.reason;

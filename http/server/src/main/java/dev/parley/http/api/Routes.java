@@ -274,7 +274,7 @@ public final class Routes implements Protocol {
                 new ConfigHistoryResource(),
                 new ConfigProposalResource(),
                 new ConfigRolloutResource(configChanges, node.healthQueries()),
-                new ConfigReviewResource(configChanges, reviewEffects, node.healthQueries()),
+                new ConfigReviewResource(configChanges, reviewEffects, node.healthQueries(), config.sealingKeys()),
                 new ConfigProtectionResource(),
                 new ConfigAckResource(reasonMask),
                 new ConfigTrialResource(reasonMask),

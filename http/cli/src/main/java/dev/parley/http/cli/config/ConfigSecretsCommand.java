@@ -76,6 +76,9 @@ public final class ConfigSecretsCommand extends AskingCommand {
             }
             printSecrets();
         }
+        if (reseals) {
+            secrets().path("pending").forEach(secret -> failures.add(pendingFailure(secret)));
+        }
         if (!failures.isEmpty()) {
             throw new CommandFailure(
                     ExitCode.FAILED,
@@ -88,10 +91,12 @@ public final class ConfigSecretsCommand extends AskingCommand {
         JsonNode list = secrets();
         ArrayNode rows = Endpoint.JSON.createArrayNode();
         list.path("items").forEach(rows::add);
+        list.path("pending").forEach(rows::add);
         list.path("credentials").forEach(rows::add);
         print(rows, Listing.table(ConfigSecretsCommand::line, "path", "keys", "state", "staged", "problem"));
         if (!reseals) {
             hiddenCredentials(list).ifPresent(this::note);
+            list.path("pending").forEach(secret -> note(pendingFailure(secret)));
         }
     }
 
@@ -104,6 +109,9 @@ public final class ConfigSecretsCommand extends AskingCommand {
         JsonNode list = answer.json();
         JsonNode currentKey = list.path("keys").path(0);
         list.path("items").forEach(secret -> ((ObjectNode) secret).put("state", state(secret, currentKey)));
+        for (JsonNode secret : list.path("pending")) {
+            ((ObjectNode) secret).put("mod_revision", 0).put("staged", false).put("state", state(secret, currentKey));
+        }
         for (JsonNode credential : list.path("credentials")) {
             // Every row has the fields of an entry. A node of version 1.1 reports no revision, which becomes 0.
             ((ObjectNode) credential)
@@ -121,6 +129,26 @@ public final class ConfigSecretsCommand extends AskingCommand {
     private static String state(JsonNode secret, JsonNode currentKey) {
         boolean isCurrent = secret.path("keys").valueStream().allMatch(currentKey::equals);
         return secret.has("problem") ? "unopenable" : isCurrent ? "current" : "old-key";
+    }
+
+    /** Names the undecided change that holds the secret; empty for a stored secret. */
+    private static Optional<String> pendingChange(JsonNode secret) {
+        return switch (secret.path("kind").asText()) {
+            case "review" -> Optional.of(secret.has("review") ? "review " + secret.path("review").asText() : "a review");
+            case "proposal" -> Optional.of("a proposal");
+            default -> Optional.empty();
+        };
+    }
+
+    /** Resealing would change what the approvers have seen, so the change has to be decided first. */
+    private static String pendingFailure(JsonNode secret) {
+        String remedy = secret.path("kind").asText().equals("proposal")
+                ? "reseal again once the nodes have voted"
+                : secret.has("problem")
+                        ? "reject it and request a new one, or put the key back"
+                        : "approve it and reseal again, or reject it";
+        return secret.path("path").asText() + ": " + pendingChange(secret).orElse("a change")
+                + " still needs another key than the current one; " + remedy;
     }
 
     private static Optional<String> hiddenCredentials(JsonNode list) {
@@ -160,6 +188,7 @@ public final class ConfigSecretsCommand extends AskingCommand {
         String keys = secret.path("keys").valueStream().map(JsonNode::asText).collect(Collectors.joining(","));
         return secret.path("path").asText() + "  " + keys + "  "
                 + secret.path("state").asText() + (secret.path("staged").asBoolean() ? "  in a roll-out" : "")
+                + pendingChange(secret).map(change -> "  in " + change).orElse("")
                 + (secret.has("problem") ? "  " + secret.path("problem").asText() : "");
     }
 
@@ -211,7 +240,7 @@ public final class ConfigSecretsCommand extends AskingCommand {
             LayerPath.split(path).map(LayerPath::layer).ifPresent(layers::add);
         }
         if (changes.isEmpty()) {
-            note("all secrets of the configuration already use the current key");
+            note("all stored secrets of the configuration already use the current key");
             return;
         }
         layers.forEach(unchanged::add);

@@ -126,6 +126,7 @@ public final class NodeCheckup {
                                         "check the node's disk; the node copies the tables as soon as another node is ready. Restore a single node from a backup")));
         checkReplication(findings);
         checkSecurity(findings);
+        checkPendingSecrets(findings);
         if (facts.plugins().failures() > 0) {
             findings.add(new NodeFinding(
                     "plugin-failed",
@@ -177,6 +178,23 @@ public final class NodeCheckup {
                     "lag",
                     "took " + (long) seconds + "s to catch up with the cluster",
                     "if this persists, check the node's processors, disk and connection to ZooKeeper"));
+        }
+    }
+
+    private void checkPendingSecrets(List<NodeFinding> findings) {
+        try {
+            List<String> missing = replica.status().ready() ? secrets.recentSummary().missingForPending() : List.of();
+            if (!missing.isEmpty()) {
+                findings.add(new NodeFinding(
+                        "review-key-missing",
+                        "lacks the key " + String.join(" and ", missing) + ", without which an open review cannot be"
+                                + " approved",
+                        "run parley config secrets to find the review; reject it and request a new one, or add the"
+                                + " key to config.key-file and restart the node"));
+            }
+        } catch (DamagedTables unreadable) {
+            // The damage has its own finding.
+            LOG.atDebug().setCause(unreadable).log("could not check the keys of pending secrets");
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.parley.http.api.review;
 
+import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.coordination.config.ConfigProposer;
 import dev.parley.coordination.config.HealthQueries;
 import dev.parley.http.api.answer.Outcomes;
@@ -56,8 +57,11 @@ public final class ConfigReviewResource implements Resource {
     private final ConfigChanges changes;
     private final ReviewEffects effects;
     private final HealthQueries healthQueries;
+    private final ReviewKeys keys;
 
-    public ConfigReviewResource(ConfigChanges changes, ReviewEffects effects, HealthQueries healthQueries) {
+    public ConfigReviewResource(
+            ConfigChanges changes, ReviewEffects effects, HealthQueries healthQueries, SealingKeys keys) {
+        this.keys = new ReviewKeys(keys);
         this.effects = effects;
         this.changes = changes;
         this.healthQueries = healthQueries;
@@ -127,7 +131,7 @@ public final class ConfigReviewResource implements Resource {
     }
 
     private ReviewSubmissions submissions(ApiRequest request, Duration timeout) {
-        return new ReviewSubmissions(changes, effects, healthQueries, request, timeout);
+        return new ReviewSubmissions(changes, effects, keys, healthQueries, request, timeout);
     }
 
     private Answer approve(Context ctx) {
@@ -221,7 +225,8 @@ public final class ConfigReviewResource implements Resource {
                     .map(review -> new ReviewCheck(read.view(), read.revision(), review))
                     .filter(check -> ReviewJson.isVisible(request.caller(), check))
                     .filter(check -> !onlyApprovable || ReviewJson.canAdvance(request.caller(), read, check))
-                    .map(check -> new ReviewJson(request.caller(), read, check, outdated.apply(check)))
+                    .filter(check -> !onlyApprovable || keys.obstacle(check).isEmpty())
+                    .map(check -> new ReviewJson(request.caller(), read, check, outdated.apply(check), keys))
                     .filter(review -> states.contains(review.state()))
                     .filter(review -> !onlyApprovable || review.state().equals("open"))
                     .forEach(review -> review.writeSummary(json));
@@ -245,7 +250,7 @@ public final class ConfigReviewResource implements Resource {
                         request.caller(),
                         read,
                         check,
-                        effects.outdatedIn(request, read).apply(check))
+                        effects.outdatedIn(request, read).apply(check), keys)
                 .details();
     }
 }

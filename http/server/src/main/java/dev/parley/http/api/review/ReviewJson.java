@@ -1,5 +1,6 @@
 package dev.parley.http.api.review;
 
+import dev.parley.http.message.Problem;
 import com.google.common.collect.Iterables;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.answer.Outcomes;
@@ -42,8 +43,11 @@ public final class ReviewJson {
     private final Review review;
     private final ReviewCheck check;
     private final Optional<Outcome.ReviewOutdated> outdated;
+    private final Optional<String> missingKey;
 
-    ReviewJson(Caller caller, OpenRead read, ReviewCheck check, Optional<Outcome.ReviewOutdated> outdated) {
+    ReviewJson(
+            Caller caller, OpenRead read, ReviewCheck check, Optional<Outcome.ReviewOutdated> outdated, ReviewKeys keys) {
+        this.missingKey = keys.obstacle(check);
         this.caller = caller;
         this.read = read;
         this.review = check.review();
@@ -134,7 +138,9 @@ public final class ReviewJson {
         switch (review.status()) {
             case Review.Status.Open open ->
                 outdated.map(why -> Outcomes.problem(why, read.revision(), Outcomes.Asked.NOTHING))
-                        .ifPresent(problem -> json.name("reason").text(problem.detail()));
+                        .map(Problem::detail)
+                        .or(() -> missingKey)
+                        .ifPresent(reason -> json.name("reason").text(reason));
             case Review.Status.Applied(long revision) -> {
                 json.name("revision").number(revision);
                 check.change().plan().ifPresent(plan -> json.name("rollout").text(Long.toString(review.proposal())));
@@ -159,6 +165,7 @@ public final class ReviewJson {
         json.name("may_approve")
                 .bool(wouldCount
                         && outdated.isEmpty()
+                        && missingKey.isEmpty()
                         && check.approvalRefusal(caller.user()).isEmpty());
     }
 

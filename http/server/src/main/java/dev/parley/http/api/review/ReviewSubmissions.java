@@ -1,5 +1,6 @@
 package dev.parley.http.api.review;
 
+import dev.parley.http.message.Problem;
 import dev.parley.coordination.config.ConfigProposer;
 import dev.parley.coordination.config.HealthQueries;
 import dev.parley.coordination.config.queue.ChangedPaths;
@@ -49,6 +50,7 @@ final class ReviewSubmissions {
 
     private final ConfigChanges changes;
     private final ReviewEffects effects;
+    private final ReviewKeys keys;
     private final HealthQueries healthQueries;
     private final PrefixSchemaCheck schemaCheck;
     private final ApiRequest request;
@@ -59,11 +61,13 @@ final class ReviewSubmissions {
     ReviewSubmissions(
             ConfigChanges changes,
             ReviewEffects effects,
+            ReviewKeys keys,
             HealthQueries healthQueries,
             ApiRequest request,
             Duration timeout) {
         this.changes = changes;
         this.effects = effects;
+        this.keys = keys;
         this.healthQueries = healthQueries;
         this.schemaCheck = new PrefixSchemaCheck(changes.applications().checker());
         this.request = request;
@@ -166,6 +170,7 @@ final class ReviewSubmissions {
     private Command approval(long id) {
         ReviewedChange change;
         long checkedAt;
+        Optional<String> missingKey;
         try (OpenRead read = readNewest()) {
             ReviewCheck check = ReviewJson.find(request.caller(), read, id);
             if (refusal(read, check).orElse(null) instanceof Outcome.Refused refusal) {
@@ -173,6 +178,7 @@ final class ReviewSubmissions {
             }
             change = check.change();
             checkedAt = read.revision();
+            missingKey = keys.obstacle(check);
             requireSatisfied(read, change);
         }
         Command approve = new ReviewCommand.ApproveReview(id, checkedAt, timeout.toMillis());
@@ -182,7 +188,11 @@ final class ReviewSubmissions {
         }
         ConfigProposer.Request entries = ConfigProposer.Request.of(stored.get(), timeout);
         Optional<Census> census = changes.censuses().take(request, entries);
-        assuming(change.schemas()).requireValid(request.caller(), entries);
+        try {
+            assuming(change.schemas()).requireValid(request.caller(), entries);
+        } catch (Problem invalid) {
+            throw missingKey.map(invalid::withDetail).orElse(invalid);
+        }
         requireHealthy(entries);
         long openedAt = stored.get().checkedRevision() > 0 ? stored.get().checkedRevision() : id;
         // These checks read a later state than that of the effect, so the earlier revision stands for both.

@@ -1,5 +1,6 @@
 package dev.parley.http.api.secret;
 
+import dev.parley.coordination.secret.PendingSecret;
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.coordination.secret.StoredCredential;
 import dev.parley.coordination.secret.StoredSecret;
@@ -20,12 +21,19 @@ public final class SecretHealth {
 
     private static final long REUSE_NANOS = Duration.ofMinutes(1).toNanos();
 
-    /** Counts entries but names none, because the permission to read the cluster does not cover the configuration. */
-    public record Summary(int stored, int unopenable, List<String> keys, List<String> missingKeys) {
+    /**
+     * Counts entries but names none, because the permission to read the cluster does not cover the configuration.
+     *
+     * @param keys also those that only a {@link PendingSecret} needs
+     * @param missingKeys of the secrets that clients can be given
+     * @param missingForPending the other missing keys, which keep only undecided changes from being applied
+     */
+    public record Summary(
+            int stored, int unopenable, List<String> keys, List<String> missingKeys, List<String> missingForPending) {
 
         /** Writes the member {@code secrets} into an open object, unless no secret is stored. */
         public void writeTo(JsonWriter json) {
-            if (stored > 0) {
+            if (stored > 0 || !keys.isEmpty()) {
                 json.name("secrets").object().name("stored").number(stored);
                 json.name("unopenable").number(unopenable).name("keys").array();
                 keys.forEach(json::text);
@@ -48,7 +56,7 @@ public final class SecretHealth {
         this.replica = replica;
         this.keys = keys;
         this.nanos = nanos;
-        this.latest = new Scan(new Summary(0, 0, List.of(), List.of()), 0, nanos.getAsLong());
+        this.latest = new Scan(new Summary(0, 0, List.of(), List.of(), List.of()), 0, nanos.getAsLong());
         this.refreshAtNanos = latest.nextNanos();
     }
 
@@ -99,6 +107,10 @@ public final class SecretHealth {
         });
         List<String> missing =
                 needed.stream().filter(id -> !keys.ids().contains(id)).toList();
-        return new Summary(stored[0], unopenable[0], List.copyOf(needed), missing);
+        PendingSecret.forEach(view, secret -> needed.addAll(secret.keyIds()));
+        List<String> missingForPending = needed.stream()
+                .filter(id -> !keys.ids().contains(id) && !missing.contains(id))
+                .toList();
+        return new Summary(stored[0], unopenable[0], List.copyOf(needed), missing, missingForPending);
     }
 }

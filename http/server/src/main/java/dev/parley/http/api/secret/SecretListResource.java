@@ -1,5 +1,15 @@
 package dev.parley.http.api.secret;
 
+import java.util.function.Predicate;
+import java.util.Map;
+import java.util.HashMap;
+import java.util.ArrayList;
+import dev.parley.store.view.ReviewNeeds;
+import dev.parley.store.view.Reviews;
+import dev.parley.store.view.Review;
+import dev.parley.store.data.Key;
+import dev.parley.store.access.Verb;
+import dev.parley.coordination.secret.PendingSecret;
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.coordination.secret.StoredCredential;
 import dev.parley.coordination.secret.StoredSecret;
@@ -55,11 +65,50 @@ public final class SecretListResource implements Resource {
                 }
             });
             json.endArray();
+            writePending(json, read, request.caller(), path -> range.contains(path) && filter.includes(path));
             if (range.equals(KeyRange.prefix(Bytes.EMPTY))) {
                 writeCredentials(json, read.view(), request.caller());
             }
             return filter.mark(read.mark(Answer.json(200, json.end())));
         }
+    }
+
+    /** Undecided changes matter only to a rotation, so the list has only those that need another key than the current one. */
+    private void writePending(JsonWriter json, OpenRead read, Caller caller, Predicate<Key> isListed) {
+        List<PendingSecret> outdated = new ArrayList<>();
+        PendingSecret.forEach(read.view(), secret -> {
+            if (!secret.isCurrent(keys) && isListed.test(secret.path())) {
+                outdated.add(secret);
+            }
+        });
+        if (outdated.isEmpty()) {
+            return;
+        }
+        Map<Review, Boolean> isReadable = new HashMap<>();
+        json.name("pending").array();
+        for (PendingSecret secret : outdated) {
+            requireRoom(json);
+            json.object().name("path").text(secret.path().toString());
+            json.name("kind").text(secret.review().isPresent() ? "review" : "proposal");
+            secret.review()
+                    .filter(review -> isReadable.computeIfAbsent(review, unknown -> mayRead(caller, read, review)))
+                    .ifPresent(review -> json.name("review").text(Long.toString(review.id())));
+            json.name("keys").array();
+            secret.keyIds().forEach(json::text);
+            json.endArray();
+            List<String> missing = secret.missingKeys(keys);
+            if (!missing.isEmpty()) {
+                json.name("problem").text("This node's config.key-file lacks the key " + String.join(" and ", missing) + ".");
+            }
+            json.end();
+        }
+        json.endArray();
+    }
+
+    private static boolean mayRead(Caller caller, OpenRead read, Review review) {
+        return ReviewNeeds.toAccess(Reviews.change(read.view(), read.revision(), review), Verb.READ, caller::may)
+                .stream()
+                .allMatch(caller::may);
     }
 
     /** Also counts those that the caller may not see but that need another key, so that nobody removes that key too early. */
@@ -87,13 +136,17 @@ public final class SecretListResource implements Resource {
         }
     }
 
-    private void write(JsonWriter json, StoredSecret secret) {
+    private static void requireRoom(JsonWriter json) {
         if (json.size() > RESPONSE_BYTES_MAX) {
             throw Problem.of(
                     ProblemType.ANSWER_TOO_LARGE,
                     "prefix",
                     "The list has more than " + RESPONSE_BYTES_MAX + " bytes. Request a longer prefix.");
         }
+    }
+
+    private void write(JsonWriter json, StoredSecret secret) {
+        requireRoom(json);
         json.object().name("path").text(secret.path().toString());
         json.name("mod_revision").number(secret.revision());
         json.name("staged").bool(secret.isStaged()).name("keys").array();

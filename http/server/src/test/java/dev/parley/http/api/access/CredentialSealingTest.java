@@ -1,5 +1,6 @@
 package dev.parley.http.api.access;
 
+import java.util.function.Function;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -153,6 +154,32 @@ final class CredentialSealingTest {
             HttpReply refused = enforced.send("PUT /v1/hooks/chat " + HOOK.replace(URL, masked), owner);
             assertEquals(400, refused.status());
             assertTrue(refused.body().contains("masked"), refused::body);
+        }
+    }
+
+    @Test
+    void aReviewThatNeedsAnOldKeyIsListedForTheReadersOfItsSecretAndNamedForThoseOfAllItsPaths() {
+        try (var enforced = new EnforcedServer()) {
+            String orders = enforced.user("orders", "read config orders/*");
+            String stranger = enforced.user("stranger", "read config mail/*");
+            JsonNode sealed = enforced.done("POST /v1/config-seals {\"layer\":\"orders/prod/\",\"value\":\"x\"}")
+                    .path("sealed");
+            String id = enforced.done("POST /v1/config-reviews {\"changes\":[{\"path\":\"orders/prod/pin\",\"value\":"
+                            + sealed + "},{\"path\":\"billing/prod/pool\",\"value\":1}]}")
+                    .path("id")
+                    .asText();
+            try (TestServer rotated = TestServer.start(enforced.server().node().replica(), keys(2, 1))) {
+                await().until(() -> rotated.get("/v1/status").status() == 401);
+                Function<String, JsonNode> pending = user ->
+                        rotated.get("/v1/config-secrets?readable=true", user).json().path("pending");
+                assertEquals(List.of(id), pending.apply(enforced.root()).findValuesAsText("review"));
+                assertEquals(List.of("orders/prod/pin"), pending.apply(orders).findValuesAsText("path"));
+                assertEquals(List.of(), pending.apply(orders).findValuesAsText("review"));
+                assertTrue(pending.apply(stranger).isMissingNode());
+
+                enforced.done("POST /v1/config-reviews/" + id + ":reject");
+                assertTrue(pending.apply(enforced.root()).isMissingNode());
+            }
         }
     }
 
