@@ -31,8 +31,8 @@ public record PendingSecret(Key path, SortedSet<String> keyIds, Optional<Review>
             }
         }
         for (long id : ConfigProposals.pending(view)) {
-            ConfigProposals.find(view, id)
-                    .ifPresent(proposal -> in(proposal.changes(), Optional.empty()).forEach(action));
+            ConfigProposals.find(view, id).ifPresent(proposal -> in(proposal.changes(), Optional.empty())
+                    .forEach(action));
         }
     }
 

@@ -88,7 +88,9 @@ final class Certificates {
                 return true;
             }
             rest.remove(certificate);
-            next = rest.stream().filter(issuer -> isIssuedBy(certificate, issuer)).findFirst();
+            next = rest.stream()
+                    .filter(issuer -> isIssuedBy(certificate, issuer))
+                    .findFirst();
         }
         return false;
     }

@@ -1,12 +1,12 @@
 package dev.parley.http.node;
 
-import dev.parley.http.api.cluster.PublishedSecret;
 import dev.parley.coordination.failure.FailedConnection;
 import dev.parley.coordination.health.DiskStatus;
 import dev.parley.coordination.health.StatusBoard;
 import dev.parley.coordination.plugin.Plugins;
 import dev.parley.http.api.cluster.HistoryConflict;
 import dev.parley.http.api.cluster.NodeFacts;
+import dev.parley.http.api.cluster.PublishedSecret;
 import dev.parley.http.api.cluster.RecentRefusals;
 import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.http.node.directory.LocalTables;

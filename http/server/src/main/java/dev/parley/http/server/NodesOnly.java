@@ -1,11 +1,11 @@
 package dev.parley.http.server;
 
-import dev.parley.http.api.cluster.LinkResource;
-import java.util.List;
 import dev.parley.coordination.tls.NodeTls;
+import dev.parley.http.api.cluster.LinkResource;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;

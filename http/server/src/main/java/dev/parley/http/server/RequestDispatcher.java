@@ -388,9 +388,7 @@ final class RequestDispatcher {
 
         /** A 403 would make the client's owner look for a missing permission, although the remedy is a new credential. */
         private Problem unauthenticatedIfRevoked(Problem problem) {
-            return problem.type() == ProblemType.FORBIDDEN && isCredentialGone()
-                    ? Caller.credentialEnded()
-                    : problem;
+            return problem.type() == ProblemType.FORBIDDEN && isCredentialGone() ? Caller.credentialEnded() : problem;
         }
 
         private boolean isCredentialGone() {

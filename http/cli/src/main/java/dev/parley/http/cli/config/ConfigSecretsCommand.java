@@ -134,7 +134,9 @@ public final class ConfigSecretsCommand extends AskingCommand {
     /** Names the undecided change that holds the secret; empty for a stored secret. */
     private static Optional<String> pendingChange(JsonNode secret) {
         return switch (secret.path("kind").asText()) {
-            case "review" -> Optional.of(secret.has("review") ? "review " + secret.path("review").asText() : "a review");
+            case "review" ->
+                Optional.of(
+                        secret.has("review") ? "review " + secret.path("review").asText() : "a review");
             case "proposal" -> Optional.of("a proposal");
             default -> Optional.empty();
         };

@@ -1,7 +1,7 @@
 package dev.parley.http.cli.doctor;
 
-import dev.parley.http.api.cluster.PublishedSecret;
 import dev.parley.coordination.tls.NodeCertificates;
+import dev.parley.http.api.cluster.PublishedSecret;
 import dev.parley.http.node.LocalAddress;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.Units;

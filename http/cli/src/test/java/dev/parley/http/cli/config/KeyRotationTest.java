@@ -27,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class KeyRotationTest {
     private static final String OLD_KEY = "1".repeat(64);
     private static final String NEW_KEY = "2".repeat(64);
-    private static final String OLD_ID = SealingKeys.parse(List.of(OLD_KEY)).ids().getFirst();
+    private static final String OLD_ID =
+            SealingKeys.parse(List.of(OLD_KEY)).ids().getFirst();
 
     @TempDir
     Path directory;
@@ -40,7 +41,9 @@ final class KeyRotationTest {
     void requestReview() throws IOException {
         cluster = new ProtectedNode(directory);
         startWith(OLD_KEY);
-        review = run("dev", "config set orders/test/pin --secret --review").output().strip();
+        review = run("dev", "config set orders/test/pin --secret --review")
+                .output()
+                .strip();
     }
 
     @AfterEach
@@ -79,7 +82,10 @@ final class KeyRotationTest {
         assertEquals("", run("admin", "config secrets --reseal").output());
         assertEquals(
                 OLD_ID,
-                node.get("/v1/health", cluster.header("admin")).json().at("/secrets/keys/0").asText());
+                node.get("/v1/health", cluster.header("admin"))
+                        .json()
+                        .at("/secrets/keys/0")
+                        .asText());
     }
 
     @Test
@@ -107,11 +113,18 @@ final class KeyRotationTest {
 
         restartWith(NEW_KEY);
 
-        assertContains("unopenable  in review " + review, run("admin", "config secrets").output());
-        assertContains("sealed with the key " + OLD_ID, run("lead", "config review show " + review).output());
+        assertContains(
+                "unopenable  in review " + review,
+                run("admin", "config secrets").output());
+        assertContains(
+                "sealed with the key " + OLD_ID,
+                run("lead", "config review show " + review).output());
         assertContains("lacks the key " + OLD_ID, run("admin", "doctor").output());
         assertFalse(node.get(path, lead).json().path("may_approve").asBoolean());
-        assertTrue(node.get("/v1/config-reviews?approvable=true", lead).json().path("items").isEmpty());
+        assertTrue(node.get("/v1/config-reviews?approvable=true", lead)
+                .json()
+                .path("items")
+                .isEmpty());
         HttpReply refused = node.post(path + ":approve", "", lead);
         assertEquals(422, refused.status());
         assertContains("request a new one", refused.body());

@@ -35,7 +35,8 @@ final class ClusterCheckTest {
     void aModeThatRefusesNothingGetsAWarning(String mode, String remedy) throws IOException {
         List<Diagnosis> found = troubles(READY, STATUS, THREE, ENFORCED.replace("enforce", mode));
 
-        assertEquals(List.of(Level.WARNING), found.stream().map(Diagnosis::level).toList());
+        assertEquals(
+                List.of(Level.WARNING), found.stream().map(Diagnosis::level).toList());
         assertTrue(found.getFirst().remedy().contains(remedy), found::toString);
     }
 

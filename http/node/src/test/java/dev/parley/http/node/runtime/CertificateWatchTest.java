@@ -1,8 +1,5 @@
 package dev.parley.http.node.runtime;
 
-import dev.parley.http.server.HttpReply;
-import java.util.concurrent.Callable;
-import java.io.IOException;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -15,7 +12,9 @@ import dev.parley.coordination.tls.TestCertificate;
 import dev.parley.coordination.tls.TestCertificate.Usage;
 import dev.parley.coordination.tls.TlsMode;
 import dev.parley.http.api.settings.HttpConfig;
+import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
+import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -31,6 +30,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -156,10 +156,10 @@ final class CertificateWatchTest {
                 TestServer server = TestServer.start(config);
                 Socket oldLink = requestLink(old, server);
                 Socket renewedLink = requestLink(renewed, server)) {
-            Callable<String> diagnosis = () -> send(
-                            operator, "GET", "https://127.0.0.1:" + server.port() + "/v1/diagnosis", "")
-                    .join()
-                    .body();
+            Callable<String> diagnosis =
+                    () -> send(operator, "GET", "https://127.0.0.1:" + server.port() + "/v1/diagnosis", "")
+                            .join()
+                            .body();
             assertFalse(diagnosis.call().contains("removed-ca"));
 
             Files.writeString(directory.resolve("nodes-ca.pem"), nodes.pem());

@@ -1,8 +1,5 @@
 package dev.parley.http.api.access;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.Executor;
-import java.util.concurrent.CompletableFuture;
 import dev.parley.coordination.outgoing.Egress;
 import dev.parley.http.api.access.Authenticator.Proof;
 import dev.parley.http.api.caller.Caller;
@@ -30,6 +27,9 @@ import dev.parley.store.storage.DamagedTables;
 import dev.parley.store.view.Access.Mode;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -344,7 +344,15 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
         }
         Proof known = proof.get();
         trail.by(known.user());
-        return new Caller(known.user(), address, known.counts(), known.endsAtMillis(), known.expiresAtMillis(), this, basis, trail);
+        return new Caller(
+                known.user(),
+                address,
+                known.counts(),
+                known.endsAtMillis(),
+                known.expiresAtMillis(),
+                this,
+                basis,
+                trail);
     }
 
     /** @throws Problem when this node has not known for too long whether rights have changed */

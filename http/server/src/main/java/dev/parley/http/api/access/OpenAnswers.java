@@ -1,8 +1,5 @@
 package dev.parley.http.api.access;
 
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.Comparator;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.WebSocketClosing;
@@ -10,8 +7,11 @@ import dev.parley.http.message.WebSocketHandler;
 import dev.parley.http.message.WebSocketSession;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Comparator;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /** Answers that last: they end when the credential expires, or the user loses a right that they took. Any thread. */
@@ -29,7 +29,8 @@ final class OpenAnswers {
 
     /** The answers whose credentials expire, the earliest first. */
     private final Set<Open> expiring = new ConcurrentSkipListSet<>(
-            Comparator.comparingLong((Open open) -> open.caller().expiresAtMillis()).thenComparingLong(Open::id));
+            Comparator.comparingLong((Open open) -> open.caller().expiresAtMillis())
+                    .thenComparingLong(Open::id));
 
     private final AtomicLong ids = new AtomicLong();
     private final Predicate<Caller> allowed;

@@ -183,7 +183,8 @@ public final class NodeCheckup {
 
     private void checkPendingSecrets(List<NodeFinding> findings) {
         try {
-            List<String> missing = replica.status().ready() ? secrets.recentSummary().missingForPending() : List.of();
+            List<String> missing =
+                    replica.status().ready() ? secrets.recentSummary().missingForPending() : List.of();
             if (!missing.isEmpty()) {
                 findings.add(new NodeFinding(
                         "review-key-missing",

@@ -1,12 +1,12 @@
 package dev.parley.http.api.poll;
 
-import dev.parley.http.api.route.ApiRequest;
 import com.google.common.collect.Interner;
 import com.google.common.collect.Interners;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.parley.http.api.read.ClientReplica;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
+import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Conditions;
 import dev.parley.http.message.Problem;

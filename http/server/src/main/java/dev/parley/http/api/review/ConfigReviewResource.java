@@ -1,8 +1,8 @@
 package dev.parley.http.api.review;
 
-import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.coordination.config.ConfigProposer;
 import dev.parley.coordination.config.HealthQueries;
+import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.caller.WriteHeaders;
 import dev.parley.http.api.config.ChangeObstacles;
@@ -250,7 +250,8 @@ public final class ConfigReviewResource implements Resource {
                         request.caller(),
                         read,
                         check,
-                        effects.outdatedIn(request, read).apply(check), keys)
+                        effects.outdatedIn(request, read).apply(check),
+                        keys)
                 .details();
     }
 }

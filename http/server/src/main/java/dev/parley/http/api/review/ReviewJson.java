@@ -1,6 +1,5 @@
 package dev.parley.http.api.review;
 
-import dev.parley.http.message.Problem;
 import com.google.common.collect.Iterables;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.answer.Outcomes;
@@ -10,6 +9,7 @@ import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.rollout.RolloutJson;
 import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.message.JsonWriter;
+import dev.parley.http.message.Problem;
 import dev.parley.http.message.Times;
 import dev.parley.store.access.Verb;
 import dev.parley.store.canary.TargetMarks;
@@ -46,7 +46,11 @@ public final class ReviewJson {
     private final Optional<String> missingKey;
 
     ReviewJson(
-            Caller caller, OpenRead read, ReviewCheck check, Optional<Outcome.ReviewOutdated> outdated, ReviewKeys keys) {
+            Caller caller,
+            OpenRead read,
+            ReviewCheck check,
+            Optional<Outcome.ReviewOutdated> outdated,
+            ReviewKeys keys) {
         this.missingKey = keys.obstacle(check);
         this.caller = caller;
         this.read = read;

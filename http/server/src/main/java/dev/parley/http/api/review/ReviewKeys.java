@@ -11,8 +11,9 @@ record ReviewKeys(SealingKeys keys) {
 
     /** Why this node would refuse an approval; empty if it has all keys that the review's secrets need. */
     Optional<String> obstacle(ReviewCheck check) {
-        Set<String> missing =
-                check.review().isClosed() ? Set.of() : PendingSecret.missingKeys(check.change().changes(), keys);
+        Set<String> missing = check.review().isClosed()
+                ? Set.of()
+                : PendingSecret.missingKeys(check.change().changes(), keys);
         return missing.isEmpty()
                 ? Optional.empty()
                 : Optional.of("Review " + check.review().id() + " has a secret that is sealed with the key "

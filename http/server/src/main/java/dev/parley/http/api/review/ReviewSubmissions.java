@@ -1,6 +1,5 @@
 package dev.parley.http.api.review;
 
-import dev.parley.http.message.Problem;
 import dev.parley.coordination.config.ConfigProposer;
 import dev.parley.coordination.config.HealthQueries;
 import dev.parley.coordination.config.queue.ChangedPaths;
@@ -18,6 +17,7 @@ import dev.parley.http.api.rollout.ConfigRolloutResource;
 import dev.parley.http.api.rollout.RolloutBody;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.secret.UnsealGuard;
+import dev.parley.http.message.Problem;
 import dev.parley.store.access.Verb;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.ConfigCommand.ProposeChecked;

@@ -1,11 +1,11 @@
 package dev.parley.http.api.route;
 
-import dev.parley.store.data.Bytes;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.audit.Trail;
 import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.Request;
 import dev.parley.http.message.RequestLimits;
+import dev.parley.store.data.Bytes;
 import dev.parley.store.replica.Replica;
 import io.javalin.http.Context;
 import java.util.Objects;

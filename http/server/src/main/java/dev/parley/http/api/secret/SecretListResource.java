@@ -1,14 +1,5 @@
 package dev.parley.http.api.secret;
 
-import java.util.function.Predicate;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.ArrayList;
-import dev.parley.store.view.ReviewNeeds;
-import dev.parley.store.view.Reviews;
-import dev.parley.store.view.Review;
-import dev.parley.store.data.Key;
-import dev.parley.store.access.Verb;
 import dev.parley.coordination.secret.PendingSecret;
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.coordination.secret.StoredCredential;
@@ -26,11 +17,20 @@ import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
+import dev.parley.store.access.Verb;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.storage.StateView;
+import dev.parley.store.view.Review;
+import dev.parley.store.view.ReviewNeeds;
+import dev.parley.store.view.Reviews;
 import io.javalin.http.Context;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 
 /** {@code /v1/config-secrets}: the entries that contain secrets, the keys that they need, and whether this node can open them. */
 public final class SecretListResource implements Resource {
@@ -98,7 +98,8 @@ public final class SecretListResource implements Resource {
             json.endArray();
             List<String> missing = secret.missingKeys(keys);
             if (!missing.isEmpty()) {
-                json.name("problem").text("This node's config.key-file lacks the key " + String.join(" and ", missing) + ".");
+                json.name("problem")
+                        .text("This node's config.key-file lacks the key " + String.join(" and ", missing) + ".");
             }
             json.end();
         }

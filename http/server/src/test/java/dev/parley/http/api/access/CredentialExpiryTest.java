@@ -150,7 +150,8 @@ final class CredentialExpiryTest {
     }
 
     private String[] pollOf(String path) {
-        String tag = enforced.send("GET " + path, enforced.root()).header("ETag").orElseThrow();
+        String tag =
+                enforced.send("GET " + path, enforced.root()).header("ETag").orElseThrow();
         return new String[] {expiring, "If-None-Match: " + tag, "Prefer: wait=300", "Parley-Client: pod-1"};
     }
 
@@ -215,7 +216,10 @@ final class CredentialExpiryTest {
         awaitMention("/v1/watches", "orders/quiet");
         awaitMention("/v1/locks/nightly", "second");
         await().atMost(SOON)
-                .until(() -> enforced.done("GET /v1/kv?prefix=orders/lock/").path("items").size() == 2);
+                .until(() -> enforced.done("GET /v1/kv?prefix=orders/lock/")
+                                .path("items")
+                                .size()
+                        == 2);
         waiting.forEach(request -> assertEquals("", request.received, request.request));
 
         expire();
@@ -232,7 +236,8 @@ final class CredentialExpiryTest {
     @Test
     void aBodyThatArrivesAfterTheEndOfItsTokenIsNotWritten() throws Exception {
         JsonNode token = newToken();
-        Exchange revoked = delayedPut("orders/revoked", "Authorization: Bearer " + token.path("token").asText());
+        Exchange revoked = delayedPut(
+                "orders/revoked", "Authorization: Bearer " + token.path("token").asText());
         Exchange expired = delayedPut("orders/expired", expiring);
         Exchange valid = delayedPut("orders/valid", lasting);
 
@@ -274,7 +279,8 @@ final class CredentialExpiryTest {
                 .path("token")
                 .asText();
         String create = "{\"create_request\":{\"key\":\"b3JkZXJzLzE=\"}}";
-        Exchange stream = new Exchange("POST /v3/watch", "Authorization: " + login, "Content-Length: " + create.length())
+        Exchange stream = new Exchange(
+                        "POST /v3/watch", "Authorization: " + login, "Content-Length: " + create.length())
                 .send(create)
                 .expect("created");
         Exchange witness = new Exchange(WATCH, "Authorization: Bearer " + laterExpiry).expect("bookmark");
@@ -282,7 +288,10 @@ final class CredentialExpiryTest {
         now.addAndGet(Duration.ofMinutes(11).toMillis());
 
         witness.expectEnd();
-        assertEquals(401, enforced.send("GET /v1/kv/orders/1", "Authorization: Bearer " + login).status());
+        assertEquals(
+                401,
+                enforced.send("GET /v1/kv/orders/1", "Authorization: Bearer " + login)
+                        .status());
         enforced.done("PUT /v1/kv/orders/1 shown");
         stream.expect("c2hvd24=");
     }

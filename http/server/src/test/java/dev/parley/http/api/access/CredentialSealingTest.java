@@ -1,6 +1,5 @@
 package dev.parley.http.api.access;
 
-import java.util.function.Function;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -16,6 +15,7 @@ import dev.parley.store.replica.SingleNode;
 import dev.parley.store.storage.StateView;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -170,8 +170,9 @@ final class CredentialSealingTest {
                     .asText();
             try (TestServer rotated = TestServer.start(enforced.server().node().replica(), keys(2, 1))) {
                 await().until(() -> rotated.get("/v1/status").status() == 401);
-                Function<String, JsonNode> pending = user ->
-                        rotated.get("/v1/config-secrets?readable=true", user).json().path("pending");
+                Function<String, JsonNode> pending = user -> rotated.get("/v1/config-secrets?readable=true", user)
+                        .json()
+                        .path("pending");
                 assertEquals(List.of(id), pending.apply(enforced.root()).findValuesAsText("review"));
                 assertEquals(List.of("orders/prod/pin"), pending.apply(orders).findValuesAsText("path"));
                 assertEquals(List.of(), pending.apply(orders).findValuesAsText("review"));
