@@ -31,8 +31,8 @@ def table(repetitions: bool) -> list[Step]:
     """Returns the steps in their order. The option --all asks for the repetitions."""
     exhaustive = " -Pexhaustive" if repetitions else ""
 
-    def system_tests(package: str, when: When, need: str = "maven") -> Step:
-        options = f"-Dtest='dev/parley/{package}/*Test'{exhaustive or ' -Dtest.excluded.tags=exhaustive'}"
+    def system_tests(package: str, when: When, need: str = "maven", classes: str = "*Test") -> Step:
+        options = f"-Dtest='dev/parley/{package}/{classes}'{exhaustive or ' -Dtest.excluded.tags=exhaustive'}"
         command = f"./mvnw -B verify -Pextended -pl http/system-tests -am {options}"
         return Step(package, when, "build", "maven", 30, command, (need,), has_surefire_reports=True)
 
@@ -77,7 +77,8 @@ def table(repetitions: bool) -> list[Step]:
              f".mvn/build/checkout program && {IMAGES_LOCK} sh -c 'docker/build --jar http/target/parley.jar --load 3s && docker/extract'",
              needs=("maven", "base-image")),
         system_tests("browser", IN_SHIFTS),
-        system_tests("manual", IN_SHIFTS),
+        # The step extended includes FirstHourTest, which runs the README and docs/start.
+        system_tests("manual", IN_SHIFTS, classes="ManualTest"),
         # The steps tests and extended include these three.
         system_tests("cluster", ON_DEMAND),
         system_tests("disaster", ON_DEMAND),
@@ -85,7 +86,7 @@ def table(repetitions: bool) -> list[Step]:
         # The variants are the nodes with planted bugs. The last pattern is Surefire's default, which excludes nested classes.
         Step("extended", ALWAYS, "build", "maven", 55,
              f"./mvnw -B verify -Pextended,variants{exhaustive} "
-             f"-Dsurefire.excludes='dev/parley/browser/*,dev/parley/manual/*,**/*$*' {KEEP_GOING}",
+             f"-Dsurefire.excludes='dev/parley/browser/*,dev/parley/manual/ManualTest*,**/*$*' {KEEP_GOING}",
              needs=("images", "released-jar"), has_surefire_reports=True),
         # The later steps share the jars, so none of those steps may find a jar stale and replace it.
         Step("jars", ON_DEMAND, "build", "maven", 15,
@@ -107,6 +108,8 @@ def table(repetitions: bool) -> list[Step]:
 
         *suite_and_stalls,
 
+        # The tour's nodes have the default timeouts. On JDK 21, the checkout's launcher does not train the JVM in the background.
+        Step("first-hour", ALWAYS, "alone", "a", 15, "PARLEY_JAVA_HOME=$(.ci/jdk-21) .ci/trials/first-hour/try", needs=("jars",)),
         # This trial limits the delay of probes and jobs. It needs the checkout's launcher, because the images' program has its own JDK.
         Step("crowd", IN_SHIFTS, "alone", "a", 10, ".ci/trials/crowd/try", needs=("jars",)),
         # These twenty programs would starve the suite too.

@@ -7,24 +7,17 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Keeps the sources of all modules so that somebody new finds a place by its name. */
 class SourceLayoutTest {
-    /** A link to a file or a heading of the repository. */
-    private static final Pattern LINK = Pattern.compile("]\\((?!\\w+:)([^)#\\s]*)(?:#([^)]*))?\\)");
-
     private static final Path REPOSITORY = Path.of("../..").toAbsolutePath().normalize();
 
     private static List<Path> sources() {
@@ -76,29 +69,17 @@ class SourceLayoutTest {
         List<Path> pages = Stream.concat(readmes, filesBelow(REPOSITORY.resolve("docs")))
                 .filter(file -> file.toString().endsWith(".md"))
                 .toList();
-        List<String> dead = new ArrayList<>();
-        int links = 0;
-        for (Path page : pages) {
-            for (MatchResult link :
-                    LINK.matcher(Files.readString(page)).results().toList()) {
-                links++;
-                Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
-                if (!Files.exists(target)
-                        || link.group(2) != null && !anchors(target).contains(link.group(2))) {
-                    dead.add(REPOSITORY.relativize(page) + ": " + link.group());
-                }
-            }
-        }
-        assertTrue(links > 100, "the manual was not found below " + REPOSITORY);
-        assertEquals(List.of(), dead);
+        MarkdownLinks.assertAllResolve(REPOSITORY, pages);
     }
 
-    /** Those that GitHub gives the headings of a page. */
-    private static Set<String> anchors(Path page) throws IOException {
-        return Files.readAllLines(page).stream()
-                .filter(line -> line.startsWith("#"))
-                .map(heading -> heading.replaceFirst("#+ ", "").toLowerCase(Locale.ROOT))
-                .map(heading -> heading.replaceAll("[^\\p{L}\\p{N} _-]", "").replace(' ', '-'))
-                .collect(Collectors.toSet());
+    @Test
+    void theIndexLinksToEveryPageOfTheManual() throws IOException {
+        Path index = REPOSITORY.resolve("docs/README.md");
+        Set<Path> linked = MarkdownLinks.targets(index);
+        assertEquals(
+                List.of(),
+                MarkdownLinks.pagesBelow(index.getParent()).stream()
+                        .filter(page -> !page.equals(index) && !linked.contains(page))
+                        .toList());
     }
 }

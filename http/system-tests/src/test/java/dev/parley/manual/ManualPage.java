@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,8 +26,11 @@ record ManualPage(String name, List<Step> steps) {
 
     private static final Pattern MARK = Pattern.compile("<!-- console: (.*) -->");
 
-    /** Marks a block that needs what a test of this module does not have, such as Docker or the consistency tests. */
-    private static final String NOT_RUN = "<!-- console: not run -->";
+    /**
+     * These lines mark a block that needs what a test of this module does not have, such as Docker or the consistency
+     * tests. The script {@code .ci/trials/first-hour/try} runs the blocks that need the real launcher.
+     */
+    private static final Set<String> NOT_RUN = Set.of("<!-- console: not run -->", "<!-- console: real launcher -->");
 
     private static final Predicate<String> STARTS_NODES =
             Pattern.compile("\\$ (.* )?\\./parley (dev|cluster)\\b.*&").asMatchPredicate();
@@ -119,7 +123,7 @@ record ManualPage(String name, List<Step> steps) {
         for (int line = 0; line < page.size(); line++) {
             String above = page.get(Math.max(0, line - 1));
             Matcher mark = MARK.matcher(above);
-            if (page.get(line).equals("```console") && !above.equals(NOT_RUN)) {
+            if (page.get(line).equals("```console") && !NOT_RUN.contains(above)) {
                 ManualSetup setup = mark.matches() ? ManualSetup.named(mark.group(1)) : usual;
                 int end = line + page.subList(line, page.size()).indexOf("```");
                 addBlock(page.subList(0, end), line + 1, setup, steps);

@@ -1,6 +1,9 @@
 package dev.parley.http.client;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.http.server.TestServer;
@@ -16,6 +19,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.tools.ToolProvider;
@@ -23,12 +28,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The examples on the page of the Java client compile, and print what their last comments say. */
+/** The examples on the page of the Java client and in the README compile, and print what their last comments say. */
 @Tag("slow")
 class JavaPageTest {
     private static final Path PAGE = Path.of("../..", "docs", "reference", "java.md");
     private static final Pattern BLOCK = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
     private static final Pattern NODE = Pattern.compile("127\\.0\\.0\\.1:70\\d\\d");
+    private static final String NODE_OF_DEV = "127.0.0.1:7070";
 
     /** Lines at the end of a block. */
     private static final Pattern PRINTED = Pattern.compile("(?:^// .*\n)+\\z", Pattern.MULTILINE);
@@ -52,7 +58,10 @@ class JavaPageTest {
             server.put("/v1/config/orders/prod/db/max-size", "20");
             server.put("/v1/config/orders/_base/db/timeout", "\"30s\"");
             String connected = NODE.matcher(blocks.get(0)).replaceAll("127.0.0.1:" + server.port());
-            compile(connected, blocks.subList(1, blocks.size()));
+            compile(blocks.stream()
+                    .skip(1)
+                    .map(block -> connected + block + "parley.close();\n")
+                    .toList());
             Class<?> examples = loader.loadClass("Examples");
             for (int i = 1; i < blocks.size(); i++) {
                 var printed = new ByteArrayOutputStream();
@@ -68,10 +77,35 @@ class JavaPageTest {
     }
 
     @Test
-    void theExampleOfTheReadmeCompiles() throws IOException {
+    void theExampleOfTheReadmeRunsItsSingletonUntilItIsStopped() throws Exception {
         var block = BLOCK.matcher(Files.readString(Path.of("../..", "README.md")));
         assertTrue(block.find(), "the example was not found");
-        compile("", List.of(block.group(1)));
+        try (SingleNode node = SingleNode.start();
+                TestServer server = JavaCallsTest.listenWithKinds(node);
+                URLClassLoader loader =
+                        new URLClassLoader(new URL[] {classes.toUri().toURL()})) {
+            node.useNewestFormat();
+            assertTrue(block.group(1).contains(NODE_OF_DEV), "the example does not use the node of parley dev");
+            compile(List.of(block.group(1).replace(NODE_OF_DEV, "127.0.0.1:" + server.port())));
+            var printed = new ByteArrayOutputStream();
+            var example = new FutureTask<>(() -> loader.loadClass("Examples")
+                    .getMethod("example1", PrintStream.class)
+                    .invoke(null, new PrintStream(printed, true, StandardCharsets.UTF_8)));
+            Thread main = Thread.ofPlatform().start(example);
+            try {
+                Pattern expected = expected(block.group(1));
+                await().atMost(Duration.ofMinutes(1))
+                        .until(() -> example.isDone()
+                                || expected.matcher(printed.toString(StandardCharsets.UTF_8))
+                                        .matches());
+            } finally {
+                main.interrupt();
+                main.join();
+            }
+            var ending = assertThrows(ExecutionException.class, example::get, "the example ended by itself");
+            assertInstanceOf(InterruptedException.class, ending.getCause().getCause());
+            server.http().close(Duration.ofMillis(1));
+        }
     }
 
     private static Pattern expected(String block) {
@@ -83,15 +117,14 @@ class JavaPageTest {
                 .collect(Collectors.joining()));
     }
 
-    private void compile(String connected, List<String> blocks) throws IOException {
+    private void compile(List<String> blocks) throws IOException {
         var source = new StringBuilder(
                 "import dev.parley.client.*;\nimport java.time.Duration;\nimport java.util.*;\nimport java.util.concurrent.*;\npublic class Examples {\n");
         for (String block : blocks) {
             source.append("public static void example%d(java.io.PrintStream out) throws Exception {\n"
                             .formatted(blocks.indexOf(block) + 1))
-                    .append(connected)
                     .append(block.replace("System.out", "out"))
-                    .append("parley.close();\n}\n");
+                    .append("}\n");
         }
         Path file = Files.writeString(classes.resolve("Examples.java"), source.append("}\n"));
         var errors = new ByteArrayOutputStream();
