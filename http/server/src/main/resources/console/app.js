@@ -9,19 +9,23 @@
 // step to the browser's history. `signal` ends with the page: pass it to requests, streams, timers and listeners outside of `root`.
 // When `open` returns a function, it gets the new `params` after each change; otherwise the page is opened anew. A heading, buttons,
 // dialogs, tables and the like are in lib/parts.js, requests in lib/api.js. Elements are made with lib/dom.js only: the content policy
-// refuses markup in strings, inline styles and other origins.
+// refuses markup in strings, inline styles and other origins. Load data with lib/refresh.js, which keeps the data on the page after a
+// failure and marks it as stale.
 //
 // ConsoleBrowserTest does a job on each page, and checks there that everybody can read it.
-import { fetchRaw, get, onUnauthenticated } from './lib/api.js';
+import { get, onUnauthenticated } from './lib/api.js';
 import { watchApprovable } from './lib/approvals.js';
+import { currentOutage, onProbed, watchConnection } from './lib/connection.js';
 import { fill, h, repeat } from './lib/dom.js';
 import { openGoto } from './lib/goto.js';
 import { icon } from './lib/icons.js';
 import { allowedEntries, entryAt, mainMenu } from './lib/menu.js';
+import { loadModule } from './lib/modules.js';
 import { ask, button, choice, empty, failure, heading, loading, menu } from './lib/parts.js';
 import { accessMode, mayAll, setAccess, userName } from './lib/permissions.js';
 import { session } from './lib/session.js';
 import { askToSignIn, finishSignIn, hasJustSignedIn, signInOptions, signOut } from './lib/signin.js';
+import { stalenessBanner, trackPage } from './lib/staleness.js';
 
 const BASE = new URL('.', import.meta.url).pathname;
 /** On this page the frame sends no requests, because they would open the dialog for signing in. */
@@ -64,6 +68,7 @@ async function show() {
   document.title = `${entry?.title ?? 'Not found'} · Parley`;
   const root = h('div', { class: `page ${entry?.page ?? ''}` }, loading());
   fill(main, root);
+  trackPage(root, entry?.needsQuorum);
   try {
     if (!entry) throw Object.assign(new Error(`The console has no page named ${name}.`), { title: 'Not found' });
     // Every user manages their own tokens on the page Access, to which the user's menu leads.
@@ -71,12 +76,12 @@ async function show() {
       fill(root, heading(entry.title), noAccess());
       return;
     }
-    const { open } = await import(`./pages/${entry.page}.js`);
+    const { open } = await loadModule(entry.page, () => import(`./pages/${entry.page}.js`));
     if (leave.signal.aborted) return;
     fill(root);
     current.update = open({ root, entry, params, signal: leave.signal, go }) ?? null;
   } catch (problem) {
-    fill(root, failure(problem, () => location.reload()));
+    fill(root, entry && heading(entry.title), failure(problem, problem.isOutage ? show : () => location.reload()));
   }
 }
 
@@ -166,19 +171,20 @@ async function refreshAccess() {
 
 const node = h('div.node', { role: 'status' });
 
-async function showNode() {
-  try {
-    if (!mayAll('read', 'cluster')) {
-      await fetchRaw('/livez');
-      fill(node, h('i.dot.good'), h('span', 'Connected'));
-      return;
-    }
-    const status = await get('/v1/status');
-    fill(node, h('i', { class: `dot ${status.ready ? 'good' : 'warn'}` }), h('span', h('strong', status.node), ` ${status.ready ? status.role : 'not ready'}`));
-    node.title = `Cluster ${status.cluster}, version ${status.version}`;
-  } catch (problem) {
-    fill(node, h('i.dot.bad'), h('span', problem.status ? problem.title : 'Reconnecting…'));
-  }
+/** The response to /v1/status, if the user may read it. */
+let status = null;
+
+async function readStatus() {
+  status = mayAll('read', 'cluster') ? await get('/v1/status').catch(() => status && { ...status, role: '' }) : null;
+  showNode();
+}
+
+function showNode() {
+  const outage = currentOutage();
+  const state = outage?.title.toLowerCase() ?? (status?.ready === false ? 'not ready' : status?.role || 'connected');
+  if (status) node.title = `Cluster ${status.cluster}, version ${status.version}`;
+  const text = h('span', status && [h('strong', status.node), ' '], state);
+  if (text.textContent !== node.textContent) fill(node, h('i', { class: `dot ${outage ? 'bad' : status?.ready === false ? 'warn' : 'good'}` }), text);
 }
 
 function theme(name) {
@@ -212,6 +218,7 @@ addEventListener('keydown', (event) => {
   if (page || search) event.preventDefault();
 });
 
+const forever = new AbortController().signal;
 fill(document.getElementById('app'),
   h('aside.side',
     h('a.brand', { href: BASE, 'aria-label': 'Parley, home' }, h('img', { src: `${BASE}icon.svg`, alt: '', width: 22, height: 22 }), h('span', 'Parley')),
@@ -221,12 +228,14 @@ fill(document.getElementById('app'),
     h('footer', node, who, h('div.row',
       choice('Theme', [['', 'System theme', 'system'], ['light', 'Light', 'sun'], ['dark', 'Dark', 'moon']], document.documentElement.dataset.theme ?? '', theme),
       button('', shortcuts, { icon: 'keyboard', kind: 'quiet', label: 'Keyboard shortcuts' })))),
-  main);
+  h('div.workspace', stalenessBanner(forever), main));
 if (RETURNS_FROM_ISSUER) {
   finishSignIn(main.appendChild(h('div.page')));
 } else {
   onUnauthenticated(afterRefusal);
   session.onAdopted(() => { declined = false; });
   fill(main, h('div.page', heading('Parley')));
-  repeat(5000, new AbortController().signal, () => refreshAccess().then(showNode));
+  onProbed(showNode, forever);
+  watchConnection(forever);
+  repeat(5000, forever, () => refreshAccess().then(readStatus));
 }

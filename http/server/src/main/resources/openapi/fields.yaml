@@ -886,7 +886,7 @@ schemas:
     node: The name of this node
     cluster: The id of the cluster
     version: The version of Parley
-    role: leader or follower
+    role: leader, or follower for every other node, including one without a quorum
     ready: True if the node serves linearizable requests
     applied_index: The last log entry that the node has applied
     revision: The newest revision on this node
@@ -952,7 +952,7 @@ schemas:
     incarnation: Identifies one run of the node's process
     url: The address of the node's API
     version: The version of Parley that the node runs
-    state: joining, ready, suspected, stalled, leaving or away
+    state: joining (running but not ready, also when it has no quorum), ready, suspected, stalled, leaving or away
     voter: True if the node votes in the embedded ZooKeeper ensemble
     applied_revision: The newest revision that the node is known to have applied
     labels: The node's labels, by name
@@ -1066,7 +1066,7 @@ schemas:
   MemberHealth:
     chat: Present if the member's copy of the chat is not current
     id: The name of the node
-    state: joining, ready, suspected, stalled, leaving or away
+    state: joining (running but not ready, also when it has no quorum), ready, suspected, stalled, leaving or away
   VoterCount:
     total: The number of voters
     live: The number of voters that are up

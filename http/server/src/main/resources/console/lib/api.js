@@ -1,14 +1,24 @@
 // Requests to the node that served the console, with the user's token.
+import { noteResponse, onProbed } from './connection.js';
 import { session } from './session.js';
+import { trackSource } from './staleness.js';
 
 /** Where the API begins; also behind a proxy that adds a path. */
 const ROOT = new URL('../..', import.meta.url);
+/** A read that gets no response ends after this time, so that a dead connection cannot stop a page's refreshes for good. */
+const READ_TIMEOUT_MILLIS = 60_000;
+const OUTAGES = ['no-quorum', 'not-ready', 'stopping', 'timed-out'];
 
 /** What went wrong, as the node said it (RFC 9457) or as the browser did. `outcome` is that of a write: not-applied or unknown. */
 export class Problem extends Error {
   constructor({ status = 0, type = '', title = 'Something went wrong', detail = '', outcome = '', ...more }) {
     super(detail || title);
     Object.assign(this, { status, type: type.replace('urn:parley:problem:', ''), title, detail, outcome, more });
+  }
+
+  /** Whether the node was down or could not serve the store. A 5xx response without a type comes from a proxy. */
+  get isOutage() {
+    return this.type ? OUTAGES.includes(this.type) : !this.status || this.status >= 500;
   }
 
   /** A sentence that says whether it happened; empty for a read. */
@@ -46,20 +56,25 @@ export function addressOf(path, params = {}) {
   return url;
 }
 
-async function send(method, path, { params, body, headers = {}, signal } = {}, again = true) {
+async function send(method, path, { params, body, headers = {}, signal, mayTakeLong = false } = {}, again = true) {
   const changes = method !== 'GET';
   const all = new Headers(headers);
   const token = all.has('Authorization') ? '' : await session.authorize();
   if (token) all.set('Authorization', `Bearer ${token}`);
   // A proxy that merges slashes or resolves dots would turn one key into another. With this header, the node refuses such a request.
   if (/\/[/.]/.test(path.replaceAll('%2F', '/'))) all.set('Parley-Path', path.split('?')[0]);
+  const deadline = new AbortController();
+  const timer = changes || mayTakeLong ? 0 : setTimeout(() => deadline.abort(), READ_TIMEOUT_MILLIS);
   let answer;
   try {
-    answer = await fetch(addressOf(path, params), { method, body, headers: all, signal, cache: 'no-store' });
+    answer = await fetch(addressOf(path, params), { method, body, headers: all, signal: AbortSignal.any([deadline.signal, signal].filter(Boolean)), cache: 'no-store' });
   } catch (failure) {
     if (signal?.aborted) throw failure;
     throw new Problem({ title: 'No connection', detail: 'The node did not respond.', outcome: changes ? 'unknown' : '' });
+  } finally {
+    clearTimeout(timer);
   }
+  noteResponse();
   if (answer.ok && changes) writes.dispatchEvent(new CustomEvent('written', { detail: path }));
   if (answer.ok) return answer;
   // A response that is not JSON comes from a proxy, which may have forwarded the request before it failed.
@@ -67,7 +82,7 @@ async function send(method, path, { params, body, headers = {}, signal } = {}, a
   const problem = new Problem({ status: answer.status, title: answer.statusText || `HTTP ${answer.status}`, ...details });
   // The user may have signed in while this request was under way.
   if (answer.status === 401 && again && !headers.Authorization && (session.token !== token || (await signIn(problem)))) {
-    return send(method, path, { params, body, headers, signal }, false);
+    return send(method, path, { params, body, headers, signal, mayTakeLong }, false);
   }
   throw problem;
 }
@@ -77,7 +92,7 @@ export async function get(path, params, signal) {
   return (await send('GET', path, { params, signal })).json();
 }
 
-/** @returns the Response, for its headers and bodies that are no JSON. @param options as for `write`, and method. @throws Problem */
+/** @returns the Response, for its headers and bodies that are no JSON. @param options as for `write`, method and mayTakeLong. @throws Problem */
 export function fetchRaw(path, { method = 'GET', ...options } = {}) {
   return send(method, path, options);
 }
@@ -124,6 +139,9 @@ export async function follow(path, params, { signal, told, state = () => {}, mis
   };
   signal.addEventListener('abort', interrupt);
   document.addEventListener('visibilitychange', interrupt, { signal });
+  // The pause before the next attempt may be long, and a connection from before the outage may be dead.
+  onProbed((hasRecovered) => hasRecovered && interrupt(), signal);
+  const source = trackSource(signal);
   let last = '';
   let log = null;
   let pause = 500;
@@ -133,6 +151,7 @@ export async function follow(path, params, { signal, told, state = () => {}, mis
       continue;
     }
     connection = new AbortController();
+    let isLive = false;
     try {
       const headers = { Accept: 'text/event-stream, application/problem+json;q=0.5', ...(last && { 'Last-Event-ID': last }) };
       const answer = await send('GET', path, { params, headers, signal: connection.signal });
@@ -144,9 +163,11 @@ export async function follow(path, params, { signal, told, state = () => {}, mis
         connection.abort();
         continue;
       }
+      source.succeeded();
       state('live');
       if (!isFirst && !last) missed();
       pause = 500;
+      isLive = true;
       for await (const message of messages(answer.body)) {
         if (message.id) last = message.id;
         if (!('data' in message)) continue;
@@ -158,9 +179,14 @@ export async function follow(path, params, { signal, told, state = () => {}, mis
       if (connection.signal.aborted) continue;
       // The node has compacted the history since the last event, so the stream starts again from the present.
       if (failure.status === 410 && last) last = '';
-      else if (failure instanceof Problem && failure.status >= 400 && failure.status < 500) throw failure;
+      else if (failure instanceof Problem && failure.status >= 400 && failure.status < 500 && failure.status !== 429) {
+        source.succeeded();
+        throw failure;
+      } else if (failure instanceof Problem) source.failed(`Live updates are interrupted. ${failure.message}`);
     }
     if (signal.aborted) return;
+    // The data was current until the stream broke.
+    if (isLive) source.succeeded();
     state('waiting');
     await new Promise((done) => {
       wake = done;

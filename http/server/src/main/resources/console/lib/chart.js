@@ -1,6 +1,7 @@
 // A small chart of one measure over time, a line for each series.
 import { fill, h } from './dom.js';
 import { clock } from './format.js';
+import { whileCurrent } from './staleness.js';
 
 const WIDTH = 600;
 const HEIGHT = 120;
@@ -33,7 +34,7 @@ export function chart({ title, format, least = 1 }) {
       series.map((one, at) => h('path', { class: `series s${(one.colour ?? at) % COLOURS}`, d: line(one.values, x, y) })));
     fill(top, `Scale: 0 to ${format(highest)}`);
     const last = series.map((one) => one.values.findLast((value) => value !== null)).filter((value) => value !== undefined);
-    fill(now, last.length ? [h('strong', format(Math.max(...last))), last.length > 1 ? ' now (highest node)' : ' now'] : 'No data yet');
+    fill(now, last.length ? [h('strong', format(Math.max(...last))), whileCurrent(' now', ` at ${clock(times.at(-1))}`), last.length > 1 && ' (highest node)'] : 'No data yet');
     fill(scale, times.length > 1 && [h('span', `From ${clock(times[0]).slice(0, 5)}`), h('span', `to ${clock(times.at(-1)).slice(0, 5)}`)]);
   }
 

@@ -12,7 +12,7 @@ export function save(blob, name) {
 
 /** Saves what a GET answers with. Without a token the browser asks itself, so that a file of any size needs no memory. */
 export async function download(path, params, name) {
-  if (session.token) save(await (await fetchRaw(path, { params })).blob(), name);
+  if (session.token) save(await (await fetchRaw(path, { params, mayTakeLong: true })).blob(), name);
   else offer(addressOf(path, params), name);
 }
 

@@ -1,16 +1,17 @@
 // A panel with a searchable, paged table, for lists that the API returns in one response.
 import { fill, h, refill } from './dom.js';
 import { number } from './format.js';
-import { button, empty, failure, loading, panel, table } from './parts.js';
+import { button, empty, loading, panel, table } from './parts.js';
+import { poll } from './refresh.js';
 
 const PAGE = 50;
 
 /**
- * @param options title, columns (as for `table`), signal, nothing: what to show for an empty list,
+ * @param options title, columns (as for `table`), signal, millis (as for `poll`), nothing: what to show for an empty list,
  *     load(), which resolves to the rows, textOf(row), which gives the text to search in
- * @returns { node, reload(), poll() }; `poll` reloads in the background, and does not close an open menu
+ * @returns { node, reload() }
  */
-export function listing({ title, columns, signal, nothing, load, textOf }) {
+export function listing({ title, columns, signal, millis, nothing, load, textOf }) {
   const what = title.toLowerCase();
   const place = h('div', loading(what));
   const search = h('input', { type: 'search', placeholder: `Search ${what}`, 'aria-label': `Search ${what}`, oninput: () => show(0) });
@@ -18,7 +19,6 @@ export function listing({ title, columns, signal, nothing, load, textOf }) {
   node.querySelector('header').append(h('div.end', search));
   let rows = null;
   let first = 0;
-  let loads = 0;
 
   function show(from) {
     if (!rows) return;
@@ -34,25 +34,7 @@ export function listing({ title, columns, signal, nothing, load, textOf }) {
     }
   }
 
-  const reload = () => update(false);
-
-  async function update(isPoll) {
-    const turn = ++loads;
-    try {
-      const loaded = await load();
-      if (turn !== loads || JSON.stringify(loaded) === JSON.stringify(rows)) return;
-      if (isPoll && node.querySelector(':popover-open')) return;
-      rows = loaded;
-      show(first);
-    } catch (problem) {
-      if (signal?.aborted || turn !== loads) return;
-      rows = null;
-      fill(place, failure(problem, reload));
-    }
-  }
-
-  reload();
-  return { node, reload, poll: () => update(true) };
+  return { node, reload: poll({ what, signal, millis, place, load, draw(loaded) { rows = loaded; show(first); } }) };
 }
 
 /** The first few items of a long list, for a table cell. @param draw makes the node of one item */

@@ -1,4 +1,4 @@
-// The main menu. Its groups are those of `parley --help`.
+// The main menu. The main uses come first.
 import { fill, h } from './dom.js';
 import { icon } from './icons.js';
 import { mayAll, maySome } from './permissions.js';
@@ -6,34 +6,39 @@ import { mayAll, maySome } from './permissions.js';
 const readsSome = (...kinds) => () => kinds.some((kind) => maySome('read', kind));
 const configView = (view) => ({ name: view, page: 'config', view, isAllowed: readsSome('config') });
 
-/** An entry opens pages/NAME.js, or one `view` of another `page`. Its name is also that of its icon, and its letter follows the key g. */
+/**
+ * An entry opens pages/NAME.js, or one `view` of another `page`. Its name is also that of its icon, and its letter follows the key g.
+ * `needsQuorum` is false for a page whose data stays current on a node that is cut off from the others.
+ */
 const GROUPS = {
   'Use the store': [
     { name: 'services', title: 'Services', letter: 's', isAllowed: readsSome('config') },
-    { ...configView('reviews'), title: 'Reviews', letter: 'v' },
+    { name: 'keys', title: 'Keys', letter: 'k', isAllowed: readsSome('key') },
+    { name: 'config', title: 'Configuration', letter: 'c', isAllowed: readsSome('config') },
+    { name: 'processes', title: 'Processes', letter: 'p', isAllowed: readsSome('process') },
+    { name: 'coordination', title: 'Coordination', letter: 'l', isAllowed: readsSome('lock') },
+    { name: 'leases', title: 'Leases', letter: 'e', isAllowed: readsSome('key') },
+    { name: 'messages', title: 'Messages', letter: 'm', needsQuorum: false, isAllowed: readsSome('chat', 'channel', 'group') },
+  ],
+  'Change safely': [
     { ...configView('rollouts'), title: 'Roll-outs', letter: 't' },
+    { ...configView('reviews'), title: 'Reviews', letter: 'v' },
     { ...configView('protections'), title: 'Protections', letter: 'f' },
     { ...configView('schemas'), title: 'Schemas', letter: 'd' },
-    { name: 'config', title: 'Configuration', letter: 'c', isAllowed: readsSome('config') },
-    { name: 'keys', title: 'Keys', letter: 'k', isAllowed: readsSome('key') },
-    { name: 'leases', title: 'Leases', letter: 'e', isAllowed: readsSome('key') },
-    { name: 'coordination', title: 'Coordination', letter: 'l', isAllowed: readsSome('lock') },
-    { name: 'processes', title: 'Processes', letter: 'p', isAllowed: readsSome('process') },
-    { name: 'messages', title: 'Messages', letter: 'm', isAllowed: readsSome('chat', 'channel', 'group') },
   ],
   'Inspect and operate': [
-    { name: 'overview', title: 'Overview', letter: 'o', isAllowed: readsSome('cluster') },
+    { name: 'overview', title: 'Overview', letter: 'o', needsQuorum: false, isAllowed: readsSome('cluster') },
     { name: 'hooks', title: 'Hooks', letter: 'h', isAllowed: readsSome('hook') },
     { name: 'proof', title: 'Proof', letter: 'r', isAllowed: readsSome('cluster', 'ledger') },
   ],
   'Control access': [
     { name: 'access', title: 'Access', letter: 'a', isAllowed: () => mayAll('read', 'access') },
-    { name: 'audit', title: 'Audit log', letter: 'u', isAllowed: () => mayAll('read', 'access') && mayAll('read', 'cluster') },
+    { name: 'audit', title: 'Audit log', letter: 'u', needsQuorum: false, isAllowed: () => mayAll('read', 'access') && mayAll('read', 'cluster') },
     { name: 'quotas', title: 'Quotas', letter: 'q', isAllowed: readsSome('key') },
   ],
 };
 const ENTRIES = Object.entries(GROUPS).flatMap(([group, entries]) => entries
-  .map(({ name, page = name, view, ...entry }) => ({ ...entry, group, name, page, view, address: view ? `${page}?view=${view}` : page })));
+  .map(({ name, page = name, view, ...entry }) => ({ needsQuorum: true, ...entry, group, name, page, view, address: view ? `${page}?view=${view}` : page })));
 
 export const allowedEntries = () => ENTRIES.filter((entry) => entry.isAllowed());
 

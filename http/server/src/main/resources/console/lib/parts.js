@@ -1,5 +1,6 @@
 // The parts that pages share: buttons, dialogs, toasts, menus, tables, empty states and errors.
 import { copyText } from './clipboard.js';
+import { isWorthRetrying, onProbed } from './connection.js';
 import { fill, h } from './dom.js';
 import { icon } from './icons.js';
 
@@ -29,12 +30,21 @@ export function meter(text, used) {
   return h('div', { class: used > 0.9 ? 'meter low' : 'meter' }, h('span', text), h('i', { 'aria-hidden': 'true' }, bar));
 }
 
-/** An error in place of what could not be shown. */
+/** An error in place of what could not be shown. @param again is called by a button, and when the outage that caused the error has ended */
 export function failure(problem, again) {
-  return h('div.empty.failed', { role: 'alert' },
+  const node = h('div.empty.failed', { role: 'alert' },
     h('h2', problem.status === 403 ? 'Permission denied' : problem.title ?? 'Something went wrong'),
     h('p', problem.message, problem.happened && ` ${problem.happened}`),
     again && h('div.actions', button('Try again', again)));
+  const watching = new AbortController();
+  if (again && problem.isOutage) {
+    onProbed(() => {
+      if (node.isConnected && !isWorthRetrying(problem)) return;
+      watching.abort();
+      if (node.isConnected) again();
+    }, watching.signal);
+  }
+  return node;
 }
 
 /**

@@ -1,9 +1,10 @@
 // Locks, semaphores and elections: who holds them, since when, and who waits.
 import { at, get, write } from '../lib/api.js';
-import { fill, h, refill, repeat } from '../lib/dom.js';
+import { h, refill } from '../lib/dom.js';
 import { ago, count, duration, moment, number, seconds } from '../lib/format.js';
-import { badge, button, confirm, empty, failure, heading, loading, panel, table, toast } from '../lib/parts.js';
+import { badge, button, confirm, empty, heading, loading, panel, table, toast } from '../lib/parts.js';
 import { may, mayAll } from '../lib/permissions.js';
+import { keepFresh } from '../lib/refresh.js';
 
 const PAGE = 100;
 const WAITING_SHOWN = 5;
@@ -21,22 +22,18 @@ const KINDS = [
 export function open({ root, params, signal, go }) {
   const parts = KINDS.map((kind) => {
     const place = h('div', loading(kind.name));
-    return { kind, place, node: panel(kind.title, place) };
+    return { node: panel(kind.title, place), reload: keepFresh({ what: kind.name, signal, millis: 3000, place, refresh: () => show(kind, place) }) };
   });
   root.append(heading('Coordination'), h('div.parts', parts.map(({ node }) => node)));
 
-  async function show({ kind, place }) {
+  async function show(kind, place) {
     const after = params.get(kind.name);
-    try {
-      const page = await get(`/v1/${kind.name}`, { limit: PAGE, after }, signal);
-      const left = await leases(page.items.flatMap(holdersOf));
-      refill(place,
-        page.items.length ? table(kind.title, columns(kind, left), page.items.flatMap(rowsOf)) : empty(`No ${kind.name}`, kind.what, kind.command && h('code', kind.command)),
-        (after || page.more) && h('p.content',
-          h('span.actions', after && button('First page', () => go({ [kind.name]: null })), page.more && button('Next page', () => go({ [kind.name]: page.next })))));
-    } catch (problem) {
-      if (!signal.aborted) fill(place, failure(problem, () => show({ kind, place })));
-    }
+    const page = await get(`/v1/${kind.name}`, { limit: PAGE, after }, signal);
+    const left = await leases(page.items.flatMap(holdersOf));
+    refill(place,
+      page.items.length ? table(kind.title, columns(kind, left), page.items.flatMap(rowsOf)) : empty(`No ${kind.name}`, kind.what, kind.command && h('code', kind.command)),
+      (after || page.more) && h('p.content',
+        h('span.actions', after && button('First page', () => go({ [kind.name]: null })), page.more && button('Next page', () => go({ [kind.name]: page.next })))));
   }
 
   /** The time that is left of each lease. */
@@ -69,10 +66,8 @@ export function open({ root, params, signal, go }) {
     });
     if (!done) return;
     toast(`Released ${item.name}`);
-    parts.forEach(show);
+    parts.forEach(({ reload }) => reload());
   }
-
-  repeat(3000, signal, () => Promise.all(parts.map(show)));
 }
 
 const holdersOf = (item) => item.holders ?? (item.leader ? [item.leader] : []);

@@ -1,16 +1,16 @@
 // Hooks, which send events to a URL.
 import { at, get, write } from '../lib/api.js';
-import { fill, h, refill, repeat } from '../lib/dom.js';
+import { fill, h, refill } from '../lib/dom.js';
 import { moment } from '../lib/format.js';
-import { ask, badge, button, confirm, empty, failure, field, heading, loading, menu, table, toast } from '../lib/parts.js';
+import { ask, badge, button, confirm, empty, field, heading, loading, menu, table, toast } from '../lib/parts.js';
 import { may, maySome } from '../lib/permissions.js';
+import { poll } from '../lib/refresh.js';
 
 const POLL_MILLIS = 3000;
 const FORMATS = { json: 'JSON, for a program', slack: 'Slack', mattermost: 'Mattermost', teams: 'Microsoft Teams', 'google-chat': 'Google Chat', discord: 'Discord' };
 
 export function open({ root, signal }) {
   const list = h('div.panel', loading('hooks'));
-  let shown = '';
   const show = (hooks) => refill(list, hooks.length === 0
     ? empty('No hooks yet', 'A hook posts events to another program, for example when a node leaves the cluster.')
     : table('Hooks', [
@@ -22,18 +22,7 @@ export function open({ root, signal }) {
       { name: 'Delivery', cell: delivery },
       { name: '', cell: (hook) => may('manage', 'hook', hook.id) && menu('', [['Edit…', () => edit(hook).then(load)], ['Send a test…', () => sendTest(hook.id)], ['Delete…', () => remove(hook.id).then(load), { icon: 'trash', kind: 'danger' }]], { label: `Actions for ${hook.id}`, kind: 'quiet' }) },
     ], hooks));
-  async function load() {
-    try {
-      const { hooks } = await get('/v1/hooks', {}, signal);
-      // Drawing the table again would close an open menu.
-      if (shown !== JSON.stringify(hooks)) show(hooks);
-      shown = JSON.stringify(hooks);
-    } catch (problem) {
-      shown = '';
-      if (!signal.aborted) fill(list, failure(problem, load));
-    }
-  }
-  repeat(POLL_MILLIS, signal, load);
+  const load = poll({ what: 'hooks', signal, millis: POLL_MILLIS, place: list, load: async () => (await get('/v1/hooks', {}, signal)).hooks, draw: show });
   fill(root, heading('Hooks', maySome('manage', 'hook') && button('New hook', () => edit({ event: '*' }).then(load), { icon: 'plus', kind: 'primary' })), list);
 }
 

@@ -1,10 +1,12 @@
-// Leases, with the keys that are attached to them.
+// Leases, with the keys and locks that depend on them.
 import { at, get, write } from '../lib/api.js';
-import { fill, h, refill, repeat } from '../lib/dom.js';
+import { h, refill } from '../lib/dom.js';
 import { count, duration, seconds } from '../lib/format.js';
 import { listing } from '../lib/listing.js';
-import { ask, button, confirm, empty, failure, heading, loading, panel, table, toast } from '../lib/parts.js';
+import { ask, button, confirm, empty, heading, loading, panel, table, toast } from '../lib/parts.js';
 import { maySome } from '../lib/permissions.js';
+import { poll } from '../lib/refresh.js';
+import { claimsCell, readClaims } from './leases/locks.js';
 
 const PAGE = 50;
 const KEYS_SHOWN = 3;
@@ -14,27 +16,29 @@ export function open({ root, params, signal, go }) {
   const place = h('div', loading('leases'));
   root.append(heading('Leases'), h('div.parts', panel('Leases, oldest first', place)));
 
-  const columns = [
+  const columns = (locks) => [
     { name: 'Lease ID', kind: 'mono', cell: ({ id }) => id },
     { name: 'Time to live', cell: ({ ttl }) => duration(seconds(ttl)) },
     { name: 'Expires in', cell: ({ remaining }) => duration(seconds(remaining)) },
     { name: 'Keys', kind: 'wide', cell: keysOf },
+    { name: 'Locks held', kind: 'wide', cell: (lease) => claimsCell(lease, locks) },
     { name: '', cell: (lease) => maySome('write', 'key') && button('Revoke…', () => revoke(lease).then(show), { 'aria-label': `Revoke the lease ${lease.id}` }) },
   ];
 
-  async function show() {
-    try {
+  const show = poll({
+    what: 'leases', signal, millis: 5000, place,
+    async load() {
       const { items, more, next, filtered } = await get('/v1/leases', { limit: PAGE, after }, signal);
+      return { items, more, next, filtered, locks: await readClaims(items, signal) };
+    },
+    draw({ items, more, next, filtered, locks }) {
       const drawn = h('div',
-        items.length ? table('Leases', columns, items) : empty('No leases', 'A lease deletes its keys and releases its locks when the client stops renewing it.'),
+        items.length ? table('Leases', columns(locks), items) : empty('No leases', 'A lease deletes its keys and releases its locks when the client stops renewing it.'),
         (filtered || after || more) && h('div.pager', filtered && h('span.soft', 'This list omits the leases that you may not see.'),
           after && button('First page', () => go({ after: null })), more && button('Next page', () => go({ after: next }))));
       if (drawn.textContent !== place.textContent) refill(place, drawn);
-    } catch (problem) {
-      if (!signal.aborted) fill(place, failure(problem, show));
-    }
-  }
-  repeat(5000, signal, show);
+    },
+  });
 }
 
 function keysOf({ id, keys, filtered }) {
@@ -45,8 +49,9 @@ function keysOf({ id, keys, filtered }) {
 }
 
 function showKeys(id, keys) {
-  const { node } = listing({ title: 'Attached keys', columns: [{ name: 'Key', kind: 'mono', cell: (key) => key }], load: () => keys, textOf: (key) => key });
-  ask({ title: `Lease ${id}`, action: 'Done', cancellable: false, wide: true, body: node });
+  const closed = new AbortController();
+  const { node } = listing({ title: 'Attached keys', columns: [{ name: 'Key', kind: 'mono', cell: (key) => key }], signal: closed.signal, load: () => keys, textOf: (key) => key });
+  ask({ title: `Lease ${id}`, action: 'Done', cancellable: false, wide: true, body: node }).then(() => closed.abort());
 }
 
 async function revoke({ id, keys, filtered }) {

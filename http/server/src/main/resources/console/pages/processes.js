@@ -1,10 +1,12 @@
 // What the cluster runs, where, and what it prints.
 import { at, follow, get, write } from '../lib/api.js';
-import { fill, h, repeat } from '../lib/dom.js';
-import { editor } from '../lib/editor.js';
+import { fill, h, refill } from '../lib/dom.js';
 import { ago, moment, number } from '../lib/format.js';
 import { ask, badge, button, confirm, empty, failure, field, heading, loading, menu, panel, table, tell, toast } from '../lib/parts.js';
 import { may, mayAll, maySome } from '../lib/permissions.js';
+import { poll } from '../lib/refresh.js';
+import { whileCurrent } from '../lib/staleness.js';
+import { startProcess } from './processes/start.js';
 
 const STATES = { running: 'good', finished: 'good', failed: 'bad', orphaned: 'bad', starting: 'warn', pending: 'warn', stopping: 'warn' };
 const LINES_MAX = 2000;
@@ -12,25 +14,13 @@ const LINES_MAX = 2000;
 export function open({ root, params, signal, go }) {
   const list = h('div', loading('processes'));
   const output = h('div');
-  root.append(heading('Processes', maySome('write', 'process') && button('Start a process', () => start().then(refresh), { icon: 'plus', kind: 'primary' })),
+  root.append(heading('Processes', maySome('write', 'process') && button('Start a process', () => startProcess().then(refresh), { icon: 'plus', kind: 'primary' })),
     h('div.parts', panel('Processes', list), output));
-  let shown = '';
-
-  async function refresh() {
-    try {
-      const { items } = await get('/v1/processes', { consistency: 'stale', limit: 1000 }, signal);
-      const now = JSON.stringify(items);
-      // Every run of a job changes the list, which must neither close an open menu nor take the focus away.
-      if (now === shown || list.querySelector(':popover-open')) return;
-      const focused = list.querySelector(':focus')?.ariaLabel;
-      fill(list, items.length === 0 ? nothing() : rows(items, go, refresh));
-      if (focused) list.querySelector(`[aria-label="${CSS.escape(focused)}"]`)?.focus({ preventScroll: true });
-      shown = now;
-    } catch (problem) {
-      shown = '';
-      if (!signal.aborted) fill(list, failure(problem));
-    }
-  }
+  const refresh = poll({
+    what: 'processes', signal, millis: 3000, place: list,
+    load: async () => (await get('/v1/processes', { consistency: 'stale', limit: 1000 }, signal)).items,
+    draw: (items) => refill(list, items.length === 0 ? nothing() : rows(items, go, refresh)),
+  });
 
   let leave = new AbortController();
   signal.addEventListener('abort', () => leave.abort());
@@ -40,7 +30,6 @@ export function open({ root, params, signal, go }) {
     const name = next.get('output');
     fill(output, name && logs(name, leave.signal, () => go({ output: null })));
   }
-  repeat(3000, signal, refresh);
   update(params);
   return update;
 }
@@ -66,7 +55,7 @@ const schedule = (job) => h('div.soft', h('code', job.schedule), ` ${job.zone ??
 /** @param {{state: string, warning?: string, last_failure: ?string}} process */
 function status({ state, warning, last_failure: lastFailure }) {
   if (warning) return [badge(state === 'running' ? 'failing' : state, 'bad'), h('div.bad-text', warning)];
-  return [badge(state, STATES[state]), lastFailure && h('div.soft', `Last failure: ${lastFailure}`)];
+  return [whileCurrent(badge(state, STATES[state]), badge(`was ${state}`)), lastFailure && h('div.soft', `Last failure: ${lastFailure}`)];
 }
 
 /** @param {{last_run?: {at: string, succeeded: boolean}, run_requested?: boolean}} job */
@@ -113,19 +102,6 @@ async function remove(name, path) {
     act: () => write('DELETE', path),
   });
   if (done) toast(`Deleted ${name}`);
-}
-
-async function start() {
-  const name = h('input', { required: true, autocomplete: 'off' });
-  const specification = editor({ label: 'Specification', json: true, value: '{\n  "kind": "heartbeat",\n  "arguments": {"key": "beat"}\n}' });
-  const done = await ask({
-    title: 'Start a process', action: 'Start', body: [field('Name', name), h('div', h('span.soft', 'Specification'), specification.node)],
-    act() {
-      if (specification.fault) throw new Error(`Line ${specification.fault.line}: ${specification.fault.message}`);
-      return write('PUT', at('/v1/processes', name.value), { body: specification.value, headers: { 'Content-Type': 'application/json' } });
-    },
-  });
-  if (done) toast(`${name.value} is registered`);
 }
 
 /** The last lines, and each new one. It follows the end while the end is in sight. */

@@ -30,7 +30,7 @@ export function open({ root, params, signal, go }) {
     try {
       fill(keyProof, await proveKey(name, signal));
     } catch (problem) {
-      fill(keyProof, failure(problem));
+      fill(keyProof, failure(problem, () => check(name)));
     }
   }
   const show = () => proveHistory(signal).then((parts) => fill(history, parts)).catch((problem) => !signal.aborted && fill(history, failure(problem, show)));
@@ -97,7 +97,7 @@ async function showLedgers(place, params, { signal, go }) {
         { name: 'Entries', kind: 'number', cell: (ledger) => number(ledger.last_sequence) },
       ], items));
   } catch (problem) {
-    if (!signal.aborted) fill(place, failure(problem));
+    if (!signal.aborted) fill(place, failure(problem, () => showLedgers(place, params, { signal, go })));
   }
 }
 

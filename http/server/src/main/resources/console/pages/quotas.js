@@ -1,6 +1,6 @@
 // Quotas on prefixes of keys, and how much of each is used.
 import { at, get } from '../lib/api.js';
-import { h, repeat } from '../lib/dom.js';
+import { h } from '../lib/dom.js';
 import { bytes, number } from '../lib/format.js';
 import { listing } from '../lib/listing.js';
 import { ask, badge, button, confirm, empty, field, heading, menu, meter, toast } from '../lib/parts.js';
@@ -10,9 +10,10 @@ import { writeVersion } from '../lib/versioned.js';
 const UNITS = [['bytes', 1], ['KiB', 2 ** 10], ['MiB', 2 ** 20], ['GiB', 2 ** 30]];
 
 export function open({ root, signal }) {
-  const { node, reload, poll } = listing({
+  const { node, reload } = listing({
     title: 'Quotas',
     signal,
+    millis: 5000,
     load: async () => (await get('/v1/quotas', {}, signal)).quotas,
     textOf: ({ name }) => name,
     nothing: empty('No quotas', 'A quota keeps one service from filling the store. This list shows the quotas on prefixes that you may read.'),
@@ -30,7 +31,6 @@ export function open({ root, signal }) {
     ],
   });
   root.append(heading('Quotas', maySome('manage', 'key') && button('New quota', () => edit({}).then(reload), { icon: 'plus', kind: 'primary' })), h('div.parts', node));
-  repeat(5000, signal, poll);
 }
 
 function usage(used, limit, format) {

@@ -1,5 +1,6 @@
 // The list of services, and the page of one service. The API calls a service an application, and an environment a profile.
 import { fill } from '../lib/dom.js';
+import { loadModule } from '../lib/modules.js';
 import { failure, loading } from '../lib/parts.js';
 import { serviceList } from './services/list.js';
 
@@ -20,11 +21,16 @@ export function open({ root, params, signal, go }) {
     fill(root, loading());
     try {
       // The list does not wait for the modules of a service's page.
-      const view = app ? (await import('./services/service.js')).servicePage : serviceList;
+      const view = app ? (await loadModule('service', () => import('./services/service.js'))).servicePage : serviceList;
       if (!viewSignal.aborted) shown.update = view({ root, app, params, signal: viewSignal, go });
     } catch (problem) {
-      if (!viewSignal.aborted) fill(root, failure(problem, () => location.reload()));
+      if (!viewSignal.aborted) fill(root, failure(problem, problem.isOutage ? reopen : () => location.reload()));
     }
+  }
+
+  function reopen() {
+    shown.app = undefined;
+    update(params);
   }
 
   update(params);

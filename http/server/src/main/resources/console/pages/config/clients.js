@@ -1,8 +1,9 @@
 // Which clients applied a value, and which refused it for what reason.
 import { get } from '../../lib/api.js';
-import { fill, h, refill, repeat } from '../../lib/dom.js';
+import { fill, h, refill } from '../../lib/dom.js';
 import { ago, count, moment } from '../../lib/format.js';
 import { badge, empty, loading, table } from '../../lib/parts.js';
+import { keepFresh } from '../../lib/refresh.js';
 
 const SHOWN = 200;
 
@@ -11,8 +12,7 @@ export function clients(path, signal, revision) {
   const notice = h('div', { role: 'status' });
   const node = h('div', loading('the reports'));
   async function refresh() {
-    const [refused, all] = await Promise.all([{ status: 'rejected' }, {}].map((which) => get('/v1/config-acks', { path, limit: SHOWN, ...which }, signal).catch(() => null)));
-    if (!refused || !all) return; // without an answer the last one stays
+    const [refused, all] = await Promise.all([{ status: 'rejected' }, {}].map((which) => get('/v1/config-acks', { path, limit: SHOWN, ...which }, signal)));
     const text = JSON.stringify([refused.items, all.items, revision()]);
     if (text === node.dataset.shown) return;
     node.dataset.shown = text;
@@ -29,6 +29,5 @@ export function clients(path, signal, revision) {
     ], [...refused.items, ...all.items.filter((one) => one.status === 'applied')])
       : empty('No instance has reported', ['Instances report whether they could apply a value by sending ', h('code', 'POST /v1/config-acks')]));
   }
-  repeat(2000, signal, refresh);
-  return { notice, node, refresh };
+  return { notice, node, refresh: keepFresh({ what: 'reports', signal, millis: 2000, place: node, refresh }) };
 }

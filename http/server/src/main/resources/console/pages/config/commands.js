@@ -1,11 +1,12 @@
 // The commands that the page of a service offers for secrets, protections, freezes and deletions. Each dialog is loaded when it is first used.
+import { loadModule } from '../../lib/modules.js';
 import { menu, tell } from '../../lib/parts.js';
 import { mayAll, maySome } from '../../lib/permissions.js';
 import { mayFreeze, mayProtect, scopesOf } from './restrictions/scope.js';
 import { holdsSecret, isSealed, mayOpen } from './sealed.js';
 import { BASE, layerOf, SHARED } from './stored.js';
 
-const dialog = (file, name) => (...given) => import(file).then((module) => module[name](...given)).catch(tell);
+const dialog = (file, name) => (...given) => loadModule(`config/${file}`, () => import(file)).then((module) => module[name](...given)).catch(tell);
 
 export const showSecrets = dialog('./reveal.js', 'showSecrets');
 const protectLayer = dialog('./restrictions/protect.js', 'protectLayer');

@@ -53,7 +53,7 @@ async function confirmDeletion({ app, profile, remains, intentOf }) {
 export const deleteService = (app) => confirmDeletion({
   app, intentOf: () => ({ remove: { application: app } }),
   remains: ["The service's own schema is deleted too. Its history, keys, locks and hooks remain. So do its users, roles, protections and the schemas of its prefixes, ",
-    'until an administrator runs ', h('code', `parley app delete ${app}`), '.'],
+    'until an administrator runs ', h('code', `parley service delete ${app}`), '.'],
 });
 
 export const deleteEnvironment = (app, profile) => confirmDeletion({

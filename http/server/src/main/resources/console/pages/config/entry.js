@@ -3,8 +3,9 @@ import { follow } from '../../lib/api.js';
 import { calmly, fill, h } from '../../lib/dom.js';
 import { editor } from '../../lib/editor.js';
 import { parseJson } from '../../lib/json.js';
-import { button, choice, copyable, empty, failure, loading, tell, toast } from '../../lib/parts.js';
+import { button, choice, copyable, empty, loading, tell, toast } from '../../lib/parts.js';
 import { may, mayAll } from '../../lib/permissions.js';
+import { keepFresh } from '../../lib/refresh.js';
 import { basket, publish } from '../changes/publish.js';
 import { editValue } from '../changes/value.js';
 import { clients } from './clients.js';
@@ -32,8 +33,9 @@ export function entryView(place, path, params, { signal, go, tools }) {
   const ways = choice('View', [['', 'Value'], ['clients', 'Reports'], ['history', 'History']], tab, (next) => go({ tab: next }));
   fill(place, h('header.title', button('', () => go({ path: null, tab: null }), { icon: 'right', kind: 'quiet back', label: 'Back to the list' }), copyable(path), actions), facts, rollout, said.notice, notice, ways, content);
 
-  async function load() {
-    try {
+  const load = keepFresh({
+    what: 'value', signal, place: content,
+    async refresh() {
       const read = await readEntry(path, signal);
       if (now?.revision === read.revision) return;
       const editing = now && tab === 'edit';
@@ -41,10 +43,8 @@ export function entryView(place, path, params, { signal, go, tools }) {
       now = read;
       said.refresh();
       if (!editing) draw();
-    } catch (problem) {
-      if (!signal.aborted) fill(content, failure(problem, load));
-    }
-  }
+    },
+  });
 
   function draw() {
     [...ways.children].forEach((one, index) => one.setAttribute('aria-pressed', String(['', 'clients', 'history'][index] === (tab === 'edit' ? '' : tab))));
@@ -105,9 +105,8 @@ export function entryView(place, path, params, { signal, go, tools }) {
     load();
   }
 
-  load();
   watchRollouts(signal, (active) => fill(rollout, rolloutNotices(active, (other) => other === path)));
-  follow('/v1/config-watch', { path }, { signal, told: calmly(100, load) }).catch(() => { /* the value is as it was loaded */ });
+  follow('/v1/config-watch', { path }, { signal, told: calmly(100, load), missed: load }).catch(() => { /* the value is as it was loaded */ });
   return (next) => {
     if ((next.get('tab') ?? '') === tab) return;
     tab = next.get('tab') ?? '';

@@ -1,8 +1,9 @@
 // Protections and freezes: shows them, and offers an emergency override when they refuse a change.
 import { get } from '../../lib/api.js';
-import { fill, h, repeat } from '../../lib/dom.js';
+import { fill, h } from '../../lib/dom.js';
 import { moment } from '../../lib/format.js';
 import { ask, field } from '../../lib/parts.js';
+import { poll } from '../../lib/refresh.js';
 
 const LACKS = { 'needs-review': 'a review', 'needs-rollout': 'a roll-out', frozen: 'the end of a freeze' };
 
@@ -25,14 +26,11 @@ export function authorization({ approved_by: approvers, review, untried_accepted
 /** An element that keeps showing a notice for each freeze that can cover a path with the prefix `within`. */
 export function freezeNotices(signal, within = '') {
   const node = h('div.parts.freezes', { role: 'status' });
-  let drawn = '[]';
-  repeat(5000, signal, async () => {
-    const answer = await get('/v1/config-freezes', {}, signal).catch(() => null);
-    if (!answer || JSON.stringify(answer.items) === drawn) return;
-    drawn = JSON.stringify(answer.items);
-    const relevant = answer.items.filter(({ prefix = '' }) => prefix.startsWith(within) || within.startsWith(prefix));
-    fill(node, relevant.map((freeze) => h('p.notice.warn', h('span', h('strong', `${scopeText(freeze)} is frozen`),
-      freeze.comment && `: ${freeze.comment}`, ` (since ${moment(freeze.at)}${freeze.author ? `, by ${freeze.author}` : ''})`))));
+  poll({
+    what: 'freezes', signal, millis: 5000, region: node, isOptional: true,
+    load: async () => (await get('/v1/config-freezes', {}, signal)).items.filter(({ prefix = '' }) => prefix.startsWith(within) || within.startsWith(prefix)),
+    draw: (freezes) => fill(node, freezes.map((freeze) => h('p.notice.warn', h('span', h('strong', `${scopeText(freeze)} is frozen`),
+      freeze.comment && `: ${freeze.comment}`, ` (since ${moment(freeze.at)}${freeze.author ? `, by ${freeze.author}` : ''})`)))),
   });
   return node;
 }

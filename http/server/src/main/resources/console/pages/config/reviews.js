@@ -1,9 +1,10 @@
 // Changes that wait for the approval of another user.
 import { at, fetchRaw, get } from '../../lib/api.js';
 import { readApprovable } from '../../lib/approvals.js';
-import { fill, h, refill, repeat } from '../../lib/dom.js';
+import { fill, h, refill } from '../../lib/dom.js';
 import { count, moment } from '../../lib/format.js';
 import { button, empty, failure, loading, panel, table } from '../../lib/parts.js';
+import { keepFresh } from '../../lib/refresh.js';
 import { deliveryText, reviewButtons, reviewPreview } from '../changes/decisions.js';
 import { kindOf, stateBadge } from '../services/parts.js';
 import { changesIn, changeTable, longTable, schemaTable, subjectText } from './cells.js';
@@ -25,8 +26,9 @@ export function reviews({ place, params, signal, go }) {
   let first;
   const chosenId = () => params.get('review') ?? first;
 
-  async function load() {
-    try {
+  const load = keepFresh({
+    what: 'reviews', signal, millis: 2000, place: lists, region: place,
+    async refresh() {
       const [{ items }, approvable] = await Promise.all([get(REVIEWS, {}, signal), readApprovable(signal)]);
       first ??= (approvable[0] ?? items.find(({ state }) => state === 'open'))?.id;
       const text = JSON.stringify([items, approvable]);
@@ -35,11 +37,8 @@ export function reviews({ place, params, signal, go }) {
       const id = chosenId();
       chosen.hidden = !id;
       if (id) await show(id, JSON.stringify(items.find((item) => item.id === id) ?? id));
-    } catch (problem) {
-      drawnLists = '';
-      if (!signal.aborted) fill(lists, failure(problem, load));
-    }
-  }
+    },
+  });
 
   /** The values can be large, so they are fetched again only when the review's summary changes. */
   async function show(id, summary) {
@@ -69,7 +68,6 @@ export function reviews({ place, params, signal, go }) {
       changes);
   }
 
-  repeat(2000, signal, load);
   return (next) => { params = next; load(); };
 }
 

@@ -1,10 +1,11 @@
 // Changes that reach the clients in stages: how far they are, what the clients say, and how to start and steer them.
 import { at, fetchRaw, get } from '../../lib/api.js';
-import { fill, h, refill, repeat } from '../../lib/dom.js';
+import { fill, h, refill } from '../../lib/dom.js';
 import { editor } from '../../lib/editor.js';
 import { clock, count, duration, moment, number, seconds } from '../../lib/format.js';
-import { askThen, badge, button, empty, failure, field, loading, panel, table } from '../../lib/parts.js';
+import { askThen, badge, button, empty, field, loading, panel, table } from '../../lib/parts.js';
 import { maySome } from '../../lib/permissions.js';
+import { keepFresh } from '../../lib/refresh.js';
 import { rolloutButtons } from '../changes/decisions.js';
 import { publish } from '../changes/publish.js';
 import { reopenButton } from '../services/parts.js';
@@ -23,8 +24,9 @@ export function rollouts({ place, actions, params, signal, go }) {
   let drawn = '';
   let shown = {};
 
-  async function load() {
-    try {
+  const load = keepFresh({
+    what: 'roll-outs', signal, millis: 2000, place: list, region: place,
+    async refresh() {
       const { items } = await get('/v1/config-rollouts', {}, signal);
       const open = params.get('rollout') ?? items[0]?.id;
       const details = items.some(({ id }) => id === open) ? await (await fetchRaw(at('/v1/config-rollouts', open), { signal })).text() : null;
@@ -42,11 +44,8 @@ export function rollouts({ place, actions, params, signal, go }) {
         { name: 'Rejected', kind: 'number', cell: (one) => number(one.clients.rejected) },
         { name: 'Reason or comment', cell: (one) => one.reason ?? one.comment },
       ], items)) : empty('No roll-outs yet', 'A roll-out gives a change to a few instances first. If they reject it, they return to the previous value. To start one, choose “In stages” when you publish a change.'));
-    } catch (problem) {
-      drawn = '';
-      if (!signal.aborted) fill(list, failure(problem, load));
-    }
-  }
+    },
+  });
 
   /** The changes are drawn once for each roll-out, so that rows and values which the user expanded stay open while it advances. */
   function showDetails(json) {
@@ -95,7 +94,6 @@ export function rollouts({ place, actions, params, signal, go }) {
     if (done?.rollout) go({ rollout: done.rollout });
   }
 
-  repeat(2000, signal, load);
   return (next) => { params = next; load(); };
 }
 

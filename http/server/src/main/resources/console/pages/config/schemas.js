@@ -2,8 +2,9 @@
 import { at, fetchRaw, get, write } from '../../lib/api.js';
 import { fill, h } from '../../lib/dom.js';
 import { editor, indented } from '../../lib/editor.js';
-import { ask, button, confirm, empty, failure, field, loading, panel, table, tell, toast } from '../../lib/parts.js';
+import { ask, button, confirm, empty, field, loading, panel, table, tell, toast } from '../../lib/parts.js';
 import { mayAll, maySome } from '../../lib/permissions.js';
+import { keepFresh } from '../../lib/refresh.js';
 import { sendProtected } from './protection.js';
 
 const mayChange = (prefix) => mayAll('write', 'schema', prefix) || mayAll('manage', 'config', prefix);
@@ -13,8 +14,9 @@ export function schemas({ place, actions, signal }) {
   fill(place, panel('Schemas', list));
   fill(actions, (maySome('write', 'schema') || maySome('manage', 'config')) && button('New schema', () => edit('', '{\n  "type": "object"\n}'), { icon: 'plus', kind: 'primary' }));
 
-  async function load() {
-    try {
+  const load = keepFresh({
+    what: 'schemas', signal, place: list,
+    async refresh() {
       const { items } = await get('/v1/config-schemas', {}, signal);
       fill(list, items.length ? table('Schemas', [
         { name: 'Prefix', kind: 'mono', cell: ({ prefix }) => prefix },
@@ -22,10 +24,8 @@ export function schemas({ place, actions, signal }) {
         { name: '', cell: ({ prefix }) => h('span.actions', mayChange(prefix) ? [button('Edit', () => open(prefix), { 'aria-label': `Edit ${prefix}` }), button('Delete…', () => remove(prefix), { kind: 'danger', 'aria-label': `Delete ${prefix}` })]
           : button('View', () => open(prefix), { 'aria-label': `View ${prefix}` })) },
       ], items) : empty('No schemas yet', 'A JSON Schema rejects invalid values before any instance sees them.'));
-    } catch (problem) {
-      if (!signal.aborted) fill(list, failure(problem, load));
-    }
-  }
+    },
+  });
 
   const open = (prefix) => fetchRaw(at('/v1/config-schemas', prefix), { signal }).then((answer) => answer.text())
     .then((text) => (mayChange(prefix) ? edit : view)(prefix, indented(text))).catch(tell);
@@ -45,5 +45,4 @@ export function schemas({ place, actions, signal }) {
   async function remove(prefix) {
     if (await confirm({ title: `Delete the schema of ${prefix}?`, text: 'New values will no longer be validated against this schema.', action: 'Delete', act: () => sendProtected((params) => write('DELETE', at('/v1/config-schemas', prefix), { params })) })) load();
   }
-  load();
 }

@@ -2,6 +2,7 @@
 import { fill, h } from '../../lib/dom.js';
 import { editor } from '../../lib/editor.js';
 import { parseJson, sameJson, toJson } from '../../lib/json.js';
+import { loadModule } from '../../lib/modules.js';
 import { button, failure, loading, tell, toast } from '../../lib/parts.js';
 import { maySome } from '../../lib/permissions.js';
 import { confirmChange } from '../changes/confirm.js';
@@ -27,7 +28,7 @@ export function textView({ place, actions, prefix, signal, published }) {
     fill(place, loading('the values'));
     fill(actions);
     try {
-      const [yaml, { entries }] = await Promise.all([import('./files/yaml.js'), drafts.get(prefix) ?? readPrefixes([prefix], signal)]);
+      const [yaml, { entries }] = await Promise.all([loadModule('yaml', () => import('./files/yaml.js')), drafts.get(prefix) ?? readPrefixes([prefix], signal)]);
       if (!signal.aborted) edit(yaml, entries);
     } catch (problem) {
       if (!signal.aborted) fill(place, failure(problem, load));

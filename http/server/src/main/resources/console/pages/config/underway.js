@@ -1,19 +1,22 @@
 // Tells views of values which of their paths are being rolled out.
 import { get } from '../../lib/api.js';
-import { h, repeat } from '../../lib/dom.js';
+import { h } from '../../lib/dom.js';
+import { keepFresh } from '../../lib/refresh.js';
 import { pathsText } from './cells.js';
 
 /** Calls `changed` with a Map from path to roll-out whenever a running or paused roll-out starts, advances or ends. */
 export function watchRollouts(signal, changed) {
   let last = '[]';
-  repeat(2000, signal, async () => {
-    const answer = await get('/v1/config-rollouts', {}, signal).catch(() => null);
-    if (!answer) return; // keep the last known state
-    const active = answer.items.filter(({ state }) => state === 'running' || state === 'paused');
-    const state = JSON.stringify(active.map((rollout) => [rollout.id, rollout.state, rollout.stage]));
-    if (state === last) return;
-    last = state;
-    changed(new Map(active.flatMap((rollout) => rollout.paths.map((path) => [path, rollout]))));
+  keepFresh({
+    what: 'roll-outs', signal, millis: 2000, isOptional: true,
+    async refresh() {
+      const { items } = await get('/v1/config-rollouts', {}, signal);
+      const active = items.filter(({ state }) => state === 'running' || state === 'paused');
+      const state = JSON.stringify(active.map((rollout) => [rollout.id, rollout.state, rollout.stage]));
+      if (state === last) return;
+      last = state;
+      changed(new Map(active.flatMap((rollout) => rollout.paths.map((path) => [path, rollout]))));
+    },
   });
 }
 

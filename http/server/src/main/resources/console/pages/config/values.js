@@ -6,6 +6,7 @@ import { parseJson, toJson } from '../../lib/json.js';
 import { longList } from '../../lib/list.js';
 import { ask, badge, button, copyable, empty, failure, field, loading, notPermitted, tell } from '../../lib/parts.js';
 import { may, mayAll, maySome } from '../../lib/permissions.js';
+import { keepFresh } from '../../lib/refresh.js';
 import { basket, publish } from '../changes/publish.js';
 import { entryView } from './entry.js';
 import { withoutSecrets } from './sealed.js';
@@ -33,14 +34,17 @@ export function values({ place, actions, params, signal, go }) {
     row: (at) => [icon('file'), h('span.name', rows[at][0]), rollouts.has(rows[at][0]) && badge('roll-out', 'warn'), h('span.end.soft.value', rows[at][1])],
   });
 
-  async function load() {
+  const load = keepFresh({ what: 'configuration', signal, place: side, refresh });
+
+  async function refresh() {
     try {
       const answer = await fetchRaw('/v1/config', { params: { prefix: params.get('prefix') ?? '', readable: true }, signal });
       fill(partial, answer.headers.has('Parley-Filtered') && h('p.state', 'Only the values that you may read are listed.'));
       all = [...parseJson(await answer.text())].map(([path, value]) => [path, withoutSecrets(toJson(value))]);
       filter();
     } catch (problem) {
-      if (!signal.aborted) fill(side, failure(problem, load), prefixForm());
+      if (problem.isOutage || signal.aborted) throw problem;
+      fill(side, failure(problem, load), prefixForm());
     }
   }
 
@@ -106,13 +110,12 @@ export function values({ place, actions, params, signal, go }) {
     if (all.length) filter();
   }
   tools();
-  load();
   update(params);
   watchRollouts(signal, (active) => { rollouts = active; list.refresh(); });
   // A watch needs permission for its whole range, so the list of a user with fewer permissions is polled.
   const watched = params.get('prefix') ?? '';
   const poll = () => repeat(POLL_MILLIS, signal, () => partial.hasChildNodes() && load());
-  if (mayAll('read', 'config', watched)) follow('/v1/config-watch', { prefix: watched }, { signal, told: calmly(200, load) }).catch(poll);
+  if (mayAll('read', 'config', watched)) follow('/v1/config-watch', { prefix: watched }, { signal, told: calmly(200, load), missed: load }).catch(poll);
   else poll();
   return update;
 }

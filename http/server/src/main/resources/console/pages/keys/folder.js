@@ -2,8 +2,9 @@
 import { get, write } from '../../lib/api.js';
 import { fill, h } from '../../lib/dom.js';
 import { count, number } from '../../lib/format.js';
-import { ask, button, confirm, copyable, failure, field, loading, tell, toast } from '../../lib/parts.js';
+import { ask, button, confirm, copyable, field, loading, tell, toast } from '../../lib/parts.js';
 import { mayAll, maySome } from '../../lib/permissions.js';
+import { keepFresh } from '../../lib/refresh.js';
 import { bulk, exportKeys } from './files.js';
 import { createKey } from './names.js';
 import { transact } from './value.js';
@@ -16,10 +17,13 @@ export function folderView(prefix, { signal, go, reload, back }) {
   let keys = 0;
   const mayWrite = mayAll('write', 'key', prefix);
   const act = (run) => () => run().catch(tell);
-  get('/v1/kv', { prefix, count_only: true }, signal).then((answer) => {
-    keys = answer.count;
-    fill(facts, h('span', `${count(keys, 'key')} with this prefix`));
-  }, (problem) => { if (!signal.aborted) fill(facts, failure(problem)); });
+  keepFresh({
+    what: 'number of keys', signal, place: facts,
+    async refresh() {
+      keys = (await get('/v1/kv', { prefix, count_only: true }, signal)).count;
+      fill(facts, h('span', `${count(keys, 'key')} with this prefix`));
+    },
+  });
 
   async function remove() {
     let revision = 0;

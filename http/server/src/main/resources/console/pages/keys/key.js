@@ -4,8 +4,10 @@ import { fill, h, repeat } from '../../lib/dom.js';
 import { editor, indented } from '../../lib/editor.js';
 import { save as saveFile } from '../../lib/files.js';
 import { bytes, duration, number, seconds } from '../../lib/format.js';
-import { badge, button, choice, confirm, copyable, empty, failure, loading, menu, tell, toast } from '../../lib/parts.js';
+import { badge, button, choice, confirm, copyable, empty, loading, menu, tell, toast } from '../../lib/parts.js';
 import { may, mayAll, maySome } from '../../lib/permissions.js';
+import { keepFresh } from '../../lib/refresh.js';
+import { whileCurrent } from '../../lib/staleness.js';
 import { historyView } from './history.js';
 import { createKey, moveKey } from './names.js';
 import { saveOver } from './save.js';
@@ -35,7 +37,9 @@ export function keyView(place, key, params, { signal, go, reload, back }) {
     h('header.title', button('', back, { icon: 'right', kind: 'quiet back', label: 'Back to the list' }), copyable(key), tools),
     facts, notice, tabs, content);
 
-  async function load() {
+  const load = keepFresh({ what: 'value', signal, place: content, refresh });
+
+  async function refresh() {
     try {
       const read = await readKey(key, signal);
       if (draft && read.revision !== now.revision) {
@@ -49,9 +53,8 @@ export function keyView(place, key, params, { signal, go, reload, back }) {
       if (now.revision !== read.revision) warn();
       if (changed) fill(notice, h('p.notice', 'Somebody has just changed this key. The new value is shown.'));
     } catch (problem) {
-      if (signal.aborted) return;
-      if (problem.type !== 'no-such-key') fill(content, failure(problem, load));
-      else if (draft || drafts.has(key)) {
+      if (problem.type !== 'no-such-key') throw problem;
+      if (draft || drafts.has(key)) {
         now ??= drafts.get(key).read;
         if (!draft) draw();
         fill(notice, h('p.notice.warn', 'Somebody has deleted this key. Saving creates it again.'));
@@ -157,7 +160,6 @@ export function keyView(place, key, params, { signal, go, reload, back }) {
     toast(`Deleted ${key}`, 'good', ['Undo', () => writeKey(key, before.blob, { ...before, revision: 0 }).then(() => { go({ key }); reload(); }, tell)]);
   }
 
-  load();
   follow('/v1/watch', { key, keys_only: true }, {
     signal,
     told: ({ data }) => { if (data.events?.some((event) => event.mod_revision !== now?.revision)) load(); },
@@ -181,7 +183,7 @@ function lease(id, signal) {
     if (found) ends = Date.now() + seconds(found.remaining) * 1000;
   });
   repeat(1000, signal, show);
-  return left;
+  return whileCurrent(left, badge('lease'));
 }
 
 /** How many others watch the key on the node that is asked. */

@@ -1,5 +1,6 @@
 // The keys below a prefix, as a tree that opens level by level or as one list. Loaded as far as somebody looks.
 import { follow, get } from '../../lib/api.js';
+import { currentOutage, onProbed } from '../../lib/connection.js';
 import { calmly, fill, h } from '../../lib/dom.js';
 import { icon } from '../../lib/icons.js';
 import { longList } from '../../lib/list.js';
@@ -79,7 +80,7 @@ export function keyTree({ prefix, flat, signal, choose, go, reveal }) {
       folder.next = page.next;
       folder.done = !page.more;
       if (page.more && folder.total === undefined && !page.items.some((item) => item.prefix)) {
-        folder.total = (await get('/v1/kv', { prefix: folder.folder, count_only: true }, signal)).count;
+        folder.total = (await get('/v1/kv', { prefix: folder.folder, count_only: true }, signal).catch(() => ({}))).count;
       }
       folder.loading = false;
       if (folder === root && folder.done && rows.length === 0 && folder.children.length === 0) showNothing();
@@ -89,7 +90,7 @@ export function keyTree({ prefix, flat, signal, choose, go, reveal }) {
       folder.loading = false;
       if (signal.aborted) return;
       if (folder === root && folder.children.length === 0) fill(place, failure(problem, () => more(root)));
-      else folder.done = true;
+      else folder.done = !problem.isOutage;
     }
   }
 
@@ -191,6 +192,8 @@ export function keyTree({ prefix, flat, signal, choose, go, reveal }) {
   }
 
   more(root);
+  // Drawing the list loads the folders that an outage has left pending.
+  onProbed(() => !currentOutage() && rows.some(({ pending }) => pending) && list.refresh(), signal);
   follow('/v1/watch', { prefix, keys_only: true }, { signal, told: ({ data }) => data.events?.forEach(changed), missed: reload })
     .catch(() => { /* the list is as it was loaded */ });
   return place;

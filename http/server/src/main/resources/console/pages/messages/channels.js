@@ -1,7 +1,7 @@
 // Channels, by which programs tell all nodes something.
 import { at, follow, get, write } from '../../lib/api.js';
-import { h } from '../../lib/dom.js';
-import { button, panel, tell } from '../../lib/parts.js';
+import { fill, h } from '../../lib/dom.js';
+import { button, failure, panel, tell } from '../../lib/parts.js';
 import { may } from '../../lib/permissions.js';
 import { opener, talk, writer } from './parts.js';
 
@@ -21,10 +21,12 @@ export function channelView({ name, signal, go }) {
     if (event === 'gap') lines.addGap();
     else if (data.data !== undefined) add(data);
   };
-  get(path, {}, signal).then(async ({ messages, next }) => {
+  const start = () => get(path, {}, signal).then(({ messages, next }) => {
+    lines.clear();
     messages.forEach(add);
-    await follow(path, { after: next ?? null }, { signal, told });
-  }).catch((problem) => !signal.aborted && tell(problem));
+    follow(path, { after: next ?? null }, { signal, told }).catch(tell);
+  }, (problem) => !signal.aborted && fill(lines.node, failure(problem, start)));
+  start();
   const place = panel(name, lines.node, may('write', 'channel', name) && h('div.content', writer('Message (JSON or text)', (text) => write('POST', path, { body: { data: parsed(text) } }))));
   place.querySelector('header').append(h('div.end', button('Open another channel', () => go({ name: null }))));
   return place;

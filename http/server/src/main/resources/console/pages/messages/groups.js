@@ -1,8 +1,9 @@
 // Groups: who is present now.
 import { at, get } from '../../lib/api.js';
-import { fill, h, repeat } from '../../lib/dom.js';
+import { fill, h, refill } from '../../lib/dom.js';
 import { ago, moment, number } from '../../lib/format.js';
-import { button, empty, failure, loading, panel, table } from '../../lib/parts.js';
+import { button, empty, loading, panel, table } from '../../lib/parts.js';
+import { keepFresh, poll } from '../../lib/refresh.js';
 import { opener } from './parts.js';
 
 /** Begins the names of the groups that hold the users of chat rooms, which only the chat's API can read. */
@@ -26,22 +27,13 @@ async function membersOf(group, signal) {
  */
 function groupList(signal, go) {
   const list = h('div', loading('groups'));
-  let shown = '';
-  repeat(2000, signal, async () => {
-    try {
-      const { items, more } = await get('/v1/groups', { limit: 1000 }, signal);
-      const now = JSON.stringify(items);
-      // Redrawing would take the focus away.
-      if (now === shown) return;
-      shown = now;
-      fill(list, items.length > 0 && table('Groups', [
-        { name: 'Group', cell: ({ group }) => button(group, () => go({ name: group })) },
-        { name: 'Members', kind: 'number', cell: ({ size }) => number(size) },
-      ], items), more && empty('There are more groups', 'These are the first 1,000. Open any other group by its name.'));
-    } catch (problem) {
-      shown = '';
-      if (!signal.aborted) fill(list, failure(problem));
-    }
+  poll({
+    what: 'groups', signal, millis: 2000, place: list,
+    load: () => get('/v1/groups', { limit: 1000 }, signal),
+    draw: ({ items, more }) => refill(list, items.length > 0 && table('Groups', [
+      { name: 'Group', cell: ({ group }) => button(group, () => go({ name: group })) },
+      { name: 'Members', kind: 'number', cell: ({ size }) => number(size) },
+    ], items), more && empty('There are more groups', 'These are the first 1,000. Open any other group by its name.')),
   });
   return panel('Groups', h('div.content', opener('Group', go, 'A group exists while it has members.')), list);
 }
@@ -49,8 +41,9 @@ function groupList(signal, go) {
 export function groupView({ name, signal, go }) {
   if (!name) return groupList(signal, go);
   const list = h('div', loading('members'));
-  repeat(2000, signal, async () => {
-    try {
+  keepFresh({
+    what: 'members', signal, millis: 2000, place: list,
+    async refresh() {
       const members = await membersOf(name, signal);
       fill(list, members.length === 0 ? empty('No members', name.startsWith(ROOM) ? 'Nobody is connected to this room.' : 'A member joins with a PUT request, and stays as long as it repeats the request.') : table(name, [
         { name: 'Member', cell: ({ member }) => h('strong', member) },
@@ -58,9 +51,7 @@ export function groupView({ name, signal, go }) {
         { name: 'Joined', cell: ({ joined_at: since }) => h('time', { datetime: since, title: moment(since) }, ago(since)) },
         { name: 'Data', kind: 'mono', cell: ({ data }) => JSON.stringify(data) },
       ], members));
-    } catch (problem) {
-      if (!signal.aborted) fill(list, failure(problem));
-    }
+    },
   });
   const place = panel(name, list);
   place.querySelector('header').append(h('div.end', button('Open another group', () => go({ name: null }))));

@@ -1,9 +1,10 @@
 // Chat rooms.
 import { at, follow, get, write } from '../../lib/api.js';
-import { fill, h, repeat } from '../../lib/dom.js';
+import { h, refill, repeat } from '../../lib/dom.js';
 import { ago, number } from '../../lib/format.js';
-import { button, failure, field, loading, panel, table, tell } from '../../lib/parts.js';
+import { button, field, loading, panel, table, tell } from '../../lib/parts.js';
 import { may } from '../../lib/permissions.js';
+import { keepFresh, poll } from '../../lib/refresh.js';
 import { opener, talk, writer } from './parts.js';
 
 const USER = 'parley.user';
@@ -14,11 +15,15 @@ export function roomView({ name, signal, go }) {
 
 function rooms(signal, go) {
   const list = h('div', loading('rooms'));
-  get('/v1/chat/rooms', {}, signal).then(({ rooms: all }) => fill(list, all.length > 0 && table('Rooms', [
-    { name: 'Room', cell: ({ room }) => button(room, () => go({ name: room }), { kind: 'link' }) },
-    { name: 'Messages', kind: 'number', cell: ({ messages }) => number(messages) },
-    { name: 'Last message', cell: ({ last_at: last }) => (last ? ago(last) : '–') },
-  ], all)), (problem) => !signal.aborted && fill(list, failure(problem)));
+  poll({
+    what: 'rooms', signal, millis: 5000, place: list,
+    load: async () => (await get('/v1/chat/rooms', {}, signal)).rooms,
+    draw: (all) => refill(list, all.length > 0 && table('Rooms', [
+      { name: 'Room', cell: ({ room }) => button(room, () => go({ name: room }), { kind: 'link' }) },
+      { name: 'Messages', kind: 'number', cell: ({ messages }) => number(messages) },
+      { name: 'Last message', cell: ({ last_at: last }) => (last ? ago(last) : '–') },
+    ], all)),
+  });
   return panel('Rooms', list, h('div.content', opener('Room', go, 'A room is created by its first message.')));
 }
 
@@ -35,11 +40,17 @@ function room(name, signal, go) {
     const sender = message.authenticated_user ?? message.user;
     lines.add(message.at, sender === message.user ? sender : `${message.user} (sent by ${sender})`, message.text);
   };
-  const load = () => get(`${path}/messages`, { limit: 100 }, signal).then(({ messages }) => messages.forEach(add), (problem) => !signal.aborted && tell(problem));
   const told = ({ event, data }) => (event === 'gap' ? lines.addGap() : add(data));
   // The stream begins before the last messages are read, so that none is missed in between.
-  follow(`${path}/events`, {}, { signal, told, missed: load }).catch(tell);
-  load();
+  follow(`${path}/events`, {}, { signal, told, missed: () => load() }).catch(tell);
+  const load = keepFresh({
+    what: 'messages', signal, place: lines.node,
+    async refresh() {
+      const { messages } = await get(`${path}/messages`, { limit: 100 }, signal);
+      if (!first) lines.clear();
+      messages.forEach(add);
+    },
+  });
   // No event announces the deletion of a room, so the page checks that its first message still exists.
   repeat(5000, signal, async () => {
     if (!first) return;

@@ -2,20 +2,20 @@
 import { at, get, write } from '../../lib/api.js';
 import { fill, h } from '../../lib/dom.js';
 import { ago, bytes, count, moment } from '../../lib/format.js';
-import { badge, confirm, loading, menu, meter, panel, tell, toast } from '../../lib/parts.js';
+import { badge, confirm, menu, meter, panel, tell, toast } from '../../lib/parts.js';
 import { mayAll } from '../../lib/permissions.js';
+import { whileCurrent } from '../../lib/staleness.js';
 import { demote, promote, replace } from './voters.js';
 
 const STATES = { ready: 'good', suspected: 'bad', stalled: 'bad', away: 'bad', leaving: 'warn' };
 const COLUMNS = [['Node'], ['State'], ['Version'], ['Revision', 'number'], ['Lag', 'number'], ['Data', 'number'], ['Disk'], ['Joined'], ['']];
 
-/** @param changed runs after something was done with a node. @returns { node, show(members, revision, leader), showLoad(id, load) } */
+/** @param changed runs after something was done with a node. @returns { node, show(cluster), showLoad(id, load) } */
 export function nodeTable(signal, changed) {
   const rows = new Map();
   let shown = [];
   const body = h('tbody');
-  const pending = loading('nodes');
-  const node = panel('Nodes', pending, h('div.scroll-x', { tabindex: '0', role: 'region', 'aria-label': 'Table of nodes' },
+  const node = panel('Nodes', h('div.scroll-x', { tabindex: '0', role: 'region', 'aria-label': 'Table of nodes' },
     h('table', h('thead', h('tr', COLUMNS.map(([name, kind]) => h('th', { scope: 'col', class: kind }, name || h('span.hidden', 'Actions'))))), body)));
 
   function rowOf(id) {
@@ -36,16 +36,18 @@ export function nodeTable(signal, changed) {
 
   return {
     node,
-    show(members, revision, leader) {
+    show({ members, revision, leader, hasQuorum }) {
       shown = members;
-      pending.remove();
       [...rows.keys()].filter((id) => !members.some((member) => member.id === id)).forEach((id) => { rows.get(id).row.remove(); rows.delete(id); });
       for (const member of members) {
         const { cells, row } = rowOf(member.id);
-        const applied = member.applied_revision;
+        const isSilent = ['suspected', 'away'].includes(member.state);
+        const applied = isSilent ? undefined : member.applied_revision;
+        // The log names the last leader until another one is elected, which takes a quorum.
+        const leads = member.id === leader && hasQuorum && !isSilent;
         fill(cells[0], h('strong', { title: member.url }, member.id), member.voter && [' ', badge('voter')],
-          member.id === leader && [' ', badge('leader', 'accent')]);
-        if (!cells[1].dataset.busy) fill(cells[1], badge(member.state, STATES[member.state]));
+          leads && whileCurrent([' ', badge('leader', 'accent')]));
+        if (!cells[1].dataset.busy) fill(cells[1], whileCurrent(stateBadge(member, hasQuorum), badge('unknown')));
         fill(cells[2], member.version ?? '–');
         fill(cells[3], applied ?? '–');
         const behind = applied === undefined ? null : Math.max(0, revision - applied);
@@ -56,10 +58,17 @@ export function nodeTable(signal, changed) {
     },
     showLoad(id, load) {
       const { cells } = rowOf(id);
-      fill(cells[5], bytes(load.table_bytes));
-      fill(cells[6], load.disk ? disk(load.disk) : '–');
+      fill(cells[5], load ? bytes(load.table_bytes) : '–');
+      fill(cells[6], load?.disk ? disk(load.disk) : '–');
     },
   };
+}
+
+/** The API calls every running node that is not ready "joining", even one that joined long ago. */
+function stateBadge({ state, since }, hasQuorum) {
+  if (state === 'joining' && !hasQuorum) return badge('no quorum', 'bad');
+  if (state === 'joining' && since) return badge('not ready', 'warn');
+  return badge(state === 'suspected' ? 'not responding' : state, STATES[state]);
 }
 
 const disk = ({ free_bytes: free, total_bytes: total }) => meter(`${bytes(free)} free of ${bytes(total)}`, 1 - free / total);

@@ -11,6 +11,8 @@ const change = (id, action, params = {}) => write('POST', `${at('/v1/members', i
 export function voterSummary(voters) {
   if (!voters) return null;
   const { total, live, failures_tolerated: tolerated } = voters;
+  const majority = Math.floor(total / 2) + 1;
+  if (live < majority) return badge(`${live} of ${count(total, 'voter')} up, ${majority} needed`, 'bad');
   return badge(`${live} of ${count(total, 'voter')} up, tolerates ${count(tolerated, 'failure')}`, live < total ? 'warn' : '');
 }
 

@@ -2,12 +2,14 @@
 import { at, fetchRaw, get } from '../../lib/api.js';
 import { fill, h, refill } from '../../lib/dom.js';
 import { number } from '../../lib/format.js';
+import { loadModule } from '../../lib/modules.js';
 import { loading, panel, table } from '../../lib/parts.js';
+import { poll } from '../../lib/refresh.js';
 import { subjectText } from '../config/cells.js';
 import { SHARED } from '../config/stored.js';
 import { dismiss, isDismissed } from './dismissed.js';
 import { reviewLink, rolloutLink, serviceLink } from './links.js';
-import { poll, stateBadge, when } from './parts.js';
+import { stateBadge, when } from './parts.js';
 
 const CARDS_MAX = 3;
 const ROLLOUTS = '/v1/config-rollouts';
@@ -22,13 +24,13 @@ export function pendingChanges(service, signal) {
   const dismissed = new Set();
   let templates;
   let loaded;
-  const { notice, reload } = poll({
-    what: 'roll-outs and reviews', millis: 3000, signal,
+  const reload = poll({
+    what: 'roll-outs and reviews', millis: 3000, signal, region: cards,
     async load() {
       const paths = [...new Set([
         ...service.layers.flatMap(({ rollouts }) => rollouts).map(({ id }) => at(ROLLOUTS, id)),
         ...waitingReviews(service).map((id) => at(REVIEWS, id))])].filter((path) => !dismissed.has(path));
-      if (paths.length) templates = await import('./cards.js');
+      if (paths.length) templates = await loadModule('cards', () => import('./cards.js'));
       const read = async (path) => ({ path, json: await (await fetchRaw(path, { signal })).text() });
       const shown = await Promise.all(paths.slice(0, CARDS_MAX).map(read));
       shown.filter(({ json }) => isDismissed(JSON.parse(json))).forEach(({ path }) => dismissed.add(path));
@@ -58,15 +60,15 @@ export function pendingChanges(service, signal) {
       loaded.others > 0 && h('a', { href: serviceLink(service.app, { tab: 'activity' }) }, `Show ${number(loaded.others)} more`));
   }
 
-  return { node: [notice, cards], reload };
+  return { node: cards, reload };
 }
 
 export function activityTab({ place, service, signal }) {
   const result = h('div.parts', loading('roll-outs and reviews'));
   const concernsService = ({ paths, schemas = [] }) => [...paths, ...schemas.map(({ prefix }) => prefix)]
     .some((path) => [service.app, SHARED].includes(path.split('/')[0]));
-  const { notice, reload } = poll({
-    what: 'roll-outs and reviews', millis: 5000, signal,
+  const reload = poll({
+    what: 'roll-outs and reviews', millis: 5000, signal, place: result,
     async load() {
       const [rollouts, reviews] = await Promise.all([ROLLOUTS, REVIEWS].map((path) => get(path, {}, signal)));
       // The list names only the first paths of a large review.
@@ -74,7 +76,7 @@ export function activityTab({ place, service, signal }) {
     },
     draw: ([rollouts, reviews]) => refill(result, listOf('Roll-out', rollouts, rolloutLink), listOf('Review', reviews, reviewLink)),
   });
-  fill(place, notice, result);
+  fill(place, result);
   return { reload };
 }
 

@@ -1,7 +1,8 @@
 // The dialogs that change a service. Each is loaded when it is first used, so that the pages open sooner.
+import { loadModule } from '../../lib/modules.js';
 import { tell } from '../../lib/parts.js';
 
-const dialog = (file, name) => (options) => import(`../changes/${file}`).then((module) => module[name](options), tell);
+const dialog = (file, name) => (options) => loadModule(`changes/${file}`, () => import(`../changes/${file}`)).then((module) => module[name](options), tell);
 
 export const draftValue = dialog('value.js', 'draftValue');
 export const newLayer = dialog('layer.js', 'newLayer');

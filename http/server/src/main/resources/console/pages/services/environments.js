@@ -4,6 +4,7 @@ import { count, number } from '../../lib/format.js';
 import { sameJson, toJson } from '../../lib/json.js';
 import { button, empty, loading, menu } from '../../lib/parts.js';
 import { maySome } from '../../lib/permissions.js';
+import { poll } from '../../lib/refresh.js';
 import { breakable } from '../config/breaks.js';
 import { environmentCommands } from '../config/commands.js';
 import { withoutSecrets } from '../config/sealed.js';
@@ -15,7 +16,7 @@ import { grid } from './grid.js';
 import { runsOldConfiguration } from './instances.js';
 import { configLink } from './links.js';
 import { readMerged, valuesIn } from './merged.js';
-import { environmentName, poll, restrictionBadges, searchField, when } from './parts.js';
+import { environmentName, restrictionBadges, searchField, when } from './parts.js';
 import { pipelineSentence } from './pipeline.js';
 
 const COLUMNS_AT_FIRST = 6;
@@ -50,8 +51,8 @@ export function environmentsTab({ place, dock, service, params, signal, go }) {
     return chosen.length ? chosen : service.environments.slice(0, COLUMNS_AT_FIRST);
   }
 
-  const values = poll({
-    what: 'values', millis: 5000, signal,
+  const reloadValues = poll({
+    what: 'values', millis: 5000, signal, place: below, region: frame,
     load() {
       requested = selection();
       const combined = listOf('with');
@@ -66,13 +67,13 @@ export function environmentsTab({ place, dock, service, params, signal, go }) {
       drawTable();
     },
   });
-  const schemas = poll({
+  poll({
     what: 'descriptions', millis: 30_000, signal,
     load: () => readSchemas(app, signal),
     draw(loaded) { describe = describer(loaded); drawTable(); },
   });
   draft.addEventListener('change', drawTable, { signal });
-  fill(place, values.notice, schemas.notice, notices, h('section.panel', { 'aria-label': 'Environments' },
+  fill(place, notices, h('section.panel', { 'aria-label': 'Environments' },
     h('header.service-tools', search, further, h('label.tick', onlyDifferences, 'Only differences'), toggles, adding), frame, below));
   fill(dock, details);
 
@@ -126,11 +127,11 @@ export function environmentsTab({ place, dock, service, params, signal, go }) {
     const toggle = (profile) => set({ show: (shown.includes(profile) ? shown.filter((other) => other !== profile) : [...shown, profile]).join() });
     refill(toggles, service.environments.map(({ profile }) =>
       h('button', { type: 'button', 'aria-pressed': String(shown.includes(profile)), onclick: () => toggle(profile) }, environmentName(profile))));
-    if (requested !== selection()) values.reload();
+    if (requested !== selection()) reloadValues();
     drawTable();
   }
 
-  return { draw, reload: values.reload };
+  return { draw, reload: reloadValues };
 }
 
 /** A cell differs if the environment to its left has another value. No instance runs in the base alone, so it is compared only if there is nothing else. */

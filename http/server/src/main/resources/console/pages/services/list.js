@@ -5,11 +5,12 @@ import { count, number } from '../../lib/format.js';
 import { icon } from '../../lib/icons.js';
 import { badge, button, empty, heading, loading, table } from '../../lib/parts.js';
 import { mayAll, maySome } from '../../lib/permissions.js';
+import { poll } from '../../lib/refresh.js';
 import { breakable } from '../config/breaks.js';
 import { BASE, SHARED } from '../config/stored.js';
 import { newLayer, upload } from './dialogs.js';
 import { configLink, serviceLink } from './links.js';
-import { inPromotionOrder, missingInstancesNotice, poll, searchField, STATE_KIND } from './parts.js';
+import { inPromotionOrder, missingInstancesNotice, searchField, STATE_KIND } from './parts.js';
 
 const ROWS_PER_STEP = 100;
 const KEYS_SHOWN = 3;
@@ -34,8 +35,8 @@ export function serviceList({ root, params, signal, go }) {
   const gaps = h('div.notices', { role: 'status' });
   const result = h('section.panel.service-list', { 'aria-label': 'Services' }, loading('the services'));
 
-  const states = poll({
-    what: 'services', millis: 5000, signal,
+  const reload = poll({
+    what: 'services', millis: 5000, signal, place: result, region: root,
     async load() {
       const { items } = await get('/v1/config-overview', {}, signal);
       return { layers: items, keys: items.length ? [] : await firstKeys(signal) };
@@ -43,14 +44,14 @@ export function serviceList({ root, params, signal, go }) {
     draw(next) { ({ layers, keys } = next); draw(); },
   });
   // The counts wait for every node, so a silent node delays only them.
-  const counts = poll({
+  poll({
     what: 'instances', millis: 10_000, signal,
     load: async () => ({ ...await get('/v1/config-instances', {}, signal), revision: null }),
     draw(next) { fleet = next; fill(gaps, missingInstancesNotice(fleet)); draw(); },
   });
   fill(root, heading('Services', search, maySome('write', 'config') && [
     button('Upload a file…', uploadFile, { icon: 'upload' }),
-    button('New service', create, { icon: 'plus', kind: 'primary' })]), states.notice, counts.notice, gaps, tiles, result);
+    button('New service', create, { icon: 'plus', kind: 'primary' })]), gaps, tiles, result);
 
   async function create() {
     const done = await newLayer({});
@@ -61,7 +62,7 @@ export function serviceList({ root, params, signal, go }) {
     const profiles = [...new Set(layers?.map(({ profile }) => profile))].filter((profile) => profile !== BASE);
     const done = await upload({ profiles });
     if (!done || signal.aborted) return;
-    await states.reload();
+    await reload();
     const changed = layers?.find(({ application, profile }) => done.prefixes.includes(`${application}/${profile}/`));
     if (changed) go({ service: changed.application, find: null, state: null });
   }

@@ -1,5 +1,5 @@
 // What the list of services and the parts of a service's page share.
-import { fill, h, repeat } from '../../lib/dom.js';
+import { h } from '../../lib/dom.js';
 import { ago, moment } from '../../lib/format.js';
 import { icon } from '../../lib/icons.js';
 import { badge, button } from '../../lib/parts.js';
@@ -64,31 +64,4 @@ export function missingInstancesNotice({ unreachable, truncated }) {
   return [
     unreachable.length > 0 && h('p.notice.warn', `${unreachable.length > 1 ? 'Nodes' : 'Node'} ${unreachable.join(', ')} did not respond, so some instances may be missing.`),
     truncated && h('p.notice.warn', 'There are too many instances to include them all.')];
-}
-
-/**
- * Keeps data up to date. After a failure the last data stays on the page, and `notice` says so.
- * @param load resolves to JSON-compatible data. @param draw gets the data whenever it has changed, and once a minute for relative times
- * @returns { notice, reload() }
- */
-export function poll({ what, millis, signal, load, draw }) {
-  const notice = h('div.notices', { role: 'alert' });
-  let drawn = null;
-  let started = 0;
-  async function reload() {
-    const turn = ++started;
-    try {
-      const data = await load();
-      if (turn !== started || signal.aborted) return;
-      fill(notice);
-      const text = JSON.stringify([data, new Date().getMinutes()]);
-      if (text === drawn || document.querySelector('.menu:popover-open')) return;
-      draw(data);
-      drawn = text;
-    } catch (problem) {
-      if (turn === started && !signal.aborted) fill(notice, h('p.notice.bad', `The ${what} could not be ${drawn ? 'refreshed' : 'loaded'}. ${problem.message}`));
-    }
-  }
-  repeat(millis, signal, reload);
-  return { notice, reload };
 }

@@ -4,6 +4,7 @@ import { fill, h, refill } from '../../lib/dom.js';
 import { number } from '../../lib/format.js';
 import { badge, button, empty, heading, loading } from '../../lib/parts.js';
 import { maySome } from '../../lib/permissions.js';
+import { poll } from '../../lib/refresh.js';
 import { draftOf } from '../changes/draft.js';
 import { serviceMenu } from '../config/commands.js';
 import { freezeNotices } from '../config/protection.js';
@@ -16,7 +17,7 @@ import { readInstances } from './fleet.js';
 import { historyTab } from './history.js';
 import { instancesTab, runsOldConfiguration } from './instances.js';
 import { serviceLink } from './links.js';
-import { inPromotionOrder, missingInstancesNotice, poll } from './parts.js';
+import { inPromotionOrder, missingInstancesNotice } from './parts.js';
 
 /** A tab gets { place, dock, service, params, signal, go }, and returns { draw(params), reload() }. The `dock` stays in view below the tab. */
 const TABS = [
@@ -43,10 +44,10 @@ export function servicePage({ root, app, params, signal, go }) {
   new ResizeObserver(() => root.style.setProperty('--dock', `${bars.offsetHeight}px`)).observe(bars);
   const pending = pendingChanges(service, signal);
   let shown = { leave: new AbortController() };
-  let instances = null;
+  let reloadInstances = null;
 
-  const overview = poll({
-    what: 'service', millis: 3000, signal,
+  const reload = poll({
+    what: 'service', millis: 3000, signal, place, region: root,
     load: async () => (await get('/v1/config-overview', { application: app }, signal)).items,
     draw(layers) {
       service.layers = layers;
@@ -55,13 +56,13 @@ export function servicePage({ root, app, params, signal, go }) {
       refill(head.querySelector('.actions'), maySome('write', 'config', `${app}/`) && actions());
       draw();
       pending.reload();
-      instances ??= watchInstances();
+      reloadInstances ??= watchInstances();
     },
   });
-  fill(root, head, app === SHARED && h('p.soft', 'Every service inherits these values.'), overview.notice, freezeNotices(signal, `${app}/`), pending.node, tabs, gaps, place, bars);
+  fill(root, head, app === SHARED && h('p.soft', 'Every service inherits these values.'), freezeNotices(signal, `${app}/`), pending.node, tabs, gaps, place, bars);
 
   function watchInstances() {
-    const watch = poll({
+    return poll({
       what: 'instances', millis: 5000, signal,
       async load() {
         const fleet = await readInstances(app, service.profiles, signal);
@@ -70,15 +71,13 @@ export function servicePage({ root, app, params, signal, go }) {
       },
       draw(fleet) { service.fleet = fleet; fill(gaps, missingInstancesNotice(fleet)); draw(); },
     });
-    gaps.before(watch.notice);
-    return watch;
   }
 
   /** Waits for a dialog, and shows its result. */
   async function change(dialog) {
     if (!(await dialog)) return;
-    await overview.reload();
-    [shown.view, pending, instances].forEach((part) => part?.reload?.());
+    await reload();
+    [shown.view?.reload, pending.reload, reloadInstances].forEach((reloadPart) => reloadPart?.());
   }
 
   function actions() {

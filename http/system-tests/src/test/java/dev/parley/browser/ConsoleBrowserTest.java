@@ -527,6 +527,11 @@ final class ConsoleBrowserTest {
         others("POST", "/v1/locks/nightly-report", "{\"owner\":\"ann\",\"ttl\":\"1h\"}");
         others("POST", "/v1/semaphores/pool", "{\"owner\":\"bob\",\"ttl\":\"1h\",\"limit\":3}");
         others("POST", "/v1/elections/scheduler", "{\"candidate\":\"a\",\"ttl\":\"1h\",\"value\":\"<b>a</b>:8080\"}");
+        visit("leases");
+        assertThat(row("ann holds")).containsText("ann holds the lock nightly-report");
+        assertThat(row("bob holds")).containsText("bob holds the semaphore pool");
+        assertThat(row("a leads")).containsText("a leads the election scheduler");
+        assertThat(row("ann holds")).not().containsText("pool");
         visit("coordination");
         assertThat(row("pool")).containsText("1 of 3 permits in use");
         assertThat(row("scheduler")).containsText("<b>a</b>:8080");
@@ -737,6 +742,38 @@ final class ConsoleBrowserTest {
     }
 
     @Test
+    void aJobIsRegisteredWithTheFormAndAnySpecificationAsJson() {
+        visit("processes");
+        button("Start a process").click();
+        assertThat(button("Singleton")).hasAttribute("aria-pressed", "true");
+        button("Scheduled job").click();
+        textbox("Name").fill("by-form");
+        textbox("Schedule").fill("every day");
+        textbox("Time zone").fill("Asia/Tokyo");
+        textbox("Program").fill("fail");
+        button("Start").click();
+        assertThat(dialog().getByRole(AriaRole.ALERT)).containsText("schedule");
+        textbox("Schedule").fill("0 3 30 2 *");
+        button("Start").click();
+        assertThat(row("by-form")).containsText("0 3 30 2 * Asia/Tokyo");
+
+        button("Start a process").click();
+        textbox("Name").fill("by-json");
+        textbox("Program").fill("report");
+        textbox("Parameters").fill("filter=a=b\n\n");
+        button("JSON").click();
+        assertThat(textbox("Specification"))
+                .hasValue(Pattern.compile("\"kind\": \"command\".*\"report\".*\"filter\": \"a=b\"", Pattern.DOTALL));
+        textbox("Specification").fill("""
+                {"kind":"heartbeat","arguments":{"key":"by-json"},"tags":["typed"]}""");
+        button("Start").click();
+        assertThat(row("by-json")).containsText("heartbeat");
+        assertTrue(read("/v1/processes/by-json").contains("\"tags\":[\"typed\"]"));
+        others("DELETE", "/v1/processes/by-form", "");
+        others("DELETE", "/v1/processes/by-json", "");
+    }
+
+    @Test
     void groupsAreListed() {
         others("PUT", "/v1/groups/renderers/members/renderer-1?ttl=1h", "");
         visit("messages?view=groups");
@@ -749,7 +786,10 @@ final class ConsoleBrowserTest {
     void aProcessIsMoved() {
         visit("processes");
         button("Start a process").click();
-        page.getByLabel("Name").fill("beat");
+        textbox("Name").fill("beat");
+        dialog().getByRole(AriaRole.COMBOBOX).selectOption("heartbeat");
+        textbox("Key").fill("beat");
+        assertReadable(page);
         button("Start").click();
         Locator row = page.getByRole(AriaRole.ROW, new Page.GetByRoleOptions().setName("beat"));
         assertThat(row).containsText("running");

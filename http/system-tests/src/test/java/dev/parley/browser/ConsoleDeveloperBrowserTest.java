@@ -107,7 +107,7 @@ final class ConsoleDeveloperBrowserTest {
         assertThat(page).hasTitle("Services · Parley");
         assertThat(content()).containsText("orders");
         assertThat(page.getByLabel("Pages").getByRole(AriaRole.LINK))
-                .hasText(new String[] {"Services", "Reviews", "Roll-outs", "Protections", "Schemas", "Configuration"});
+                .hasText(new String[] {"Services", "Configuration", "Roll-outs", "Reviews", "Protections", "Schemas"});
 
         visit("overview");
         assertThat(content()).containsText("You do not have access to this page");

@@ -68,7 +68,7 @@ final class ConsoleFrameBrowserTest {
         String id = node.output("dev", "config set orders/prod/pool 30 --review");
         node.output("lead", "config set billing/prod/pool 5 --review");
         first.reload();
-        Locator reviews = first.getByLabel("Pages").getByRole(AriaRole.LINK).nth(1);
+        Locator reviews = first.getByLabel("Pages").locator("a[href$=reviews]");
         assertThat(reviews).hasText("Reviews1 waiting for your approval");
 
         first.setViewportSize(400, 800);

@@ -1,6 +1,7 @@
 // Reads a file into layers by the rules of `parley config apply`, or refuses it. ConsoleUploadBrowserTest compares the two.
 import { jsonFault } from '../../../lib/editor.js';
 import { Decimal, parseJson, toJson } from '../../../lib/json.js';
+import { loadModule } from '../../../lib/modules.js';
 import { BASE, isName, isProfile, layerOf, SHARED } from '../stored.js';
 import { otherFormat } from './apparent.js';
 import { DEPTH_MAX, FileFault, TOO_DEEP, unsupported } from './faults.js';
@@ -93,7 +94,7 @@ function decode(bytes, encoding, format) {
 }
 
 async function readYamlFile(text, warn) {
-  return (await import('./yaml.js')).readYaml(text, warn);
+  return (await loadModule('yaml', () => import('./yaml.js'))).readYaml(text, warn);
 }
 
 /** Blanks out comments and trailing commas, so that the lines keep their numbers. */

@@ -3,7 +3,8 @@ import { fill, h, refill } from '../../../lib/dom.js';
 import { count } from '../../../lib/format.js';
 import { button, loading, menu, panel, table, tell } from '../../../lib/parts.js';
 import { accessMode, mayAll, maySome } from '../../../lib/permissions.js';
-import { poll, when } from '../../services/parts.js';
+import { poll } from '../../../lib/refresh.js';
+import { when } from '../../services/parts.js';
 import { stageText } from '../cells.js';
 import { editFreeze, newFreeze, unfreeze } from './freeze.js';
 import { editProtection, newProtection, unprotect } from './protect.js';
@@ -24,8 +25,8 @@ const rolloutCell = ({ staged, min_duration: shortest, stages }) => (!staged ? h
 
 export function protections({ place, actions, signal }) {
   const result = h('div.parts.restrictions', loading('the protections'));
-  const { notice, reload } = poll({
-    what: 'protections and freezes', millis: 5000, signal,
+  const reload = poll({
+    what: 'protections and freezes', millis: 5000, signal, place: result,
     load: () => Promise.all([FREEZES, PROTECTIONS].map((kind) => readAll(kind, signal))),
     draw: ([freezes, all]) => refill(result, freezePanel(freezes), protectionPanel(all)),
   });
@@ -54,7 +55,7 @@ export function protections({ place, actions, signal }) {
     ], all));
   }
 
-  fill(place, notice, result);
+  fill(place, result);
   fill(actions,
     (maySome('manage', 'config') || maySome('write', 'incident')) && button('New freeze', opening(newFreeze), { icon: 'frozen' }),
     isEnforced && maySome('manage', 'config') && button('New protection', opening(newProtection), { icon: 'plus', kind: 'primary' }));
