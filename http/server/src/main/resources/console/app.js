@@ -26,6 +26,7 @@ import { accessMode, mayAll, setAccess, userName } from './lib/permissions.js';
 import { session } from './lib/session.js';
 import { askToSignIn, finishSignIn, hasJustSignedIn, signInOptions, signOut } from './lib/signin.js';
 import { stalenessBanner, trackPage } from './lib/staleness.js';
+import { advanceTimes } from './lib/times.js';
 
 const BASE = new URL('.', import.meta.url).pathname;
 /** On this page the frame sends no requests, because they would open the dialog for signing in. */
@@ -237,5 +238,6 @@ if (RETURNS_FROM_ISSUER) {
   fill(main, h('div.page', heading('Parley')));
   onProbed(showNode, forever);
   watchConnection(forever);
+  advanceTimes(forever);
   repeat(5000, forever, () => refreshAccess().then(readStatus));
 }

@@ -51,7 +51,7 @@ export function keepFresh({ what, signal, millis, refresh, place, region = place
 /**
  * As `keepFresh`, with the options `load` and `draw` in place of `refresh`. A poll does not close an open menu.
  * @param options.load resolves to JSON-compatible data
- * @param options.draw gets the data whenever it has changed, and once a minute for relative times
+ * @param options.draw gets the data whenever it has changed, and once a minute for texts that depend on the time
  */
 export function poll({ load, draw, ...options }) {
   let drawn = null;

@@ -1,10 +1,11 @@
 // Locks, semaphores and elections: who holds them, since when, and who waits.
 import { at, get, write } from '../lib/api.js';
 import { h, refill } from '../lib/dom.js';
-import { ago, count, duration, moment, number, seconds } from '../lib/format.js';
+import { count, duration, number, seconds } from '../lib/format.js';
 import { badge, button, confirm, empty, heading, loading, panel, table, toast } from '../lib/parts.js';
 import { may, mayAll } from '../lib/permissions.js';
 import { keepFresh } from '../lib/refresh.js';
+import { when } from '../lib/times.js';
 
 const PAGE = 100;
 const WAITING_SHOWN = 5;
@@ -48,7 +49,7 @@ export function open({ root, params, signal, go }) {
     kind.name === 'semaphores' && { name: 'Limit', cell: ({ item, first }) => first && permitsOf(item) },
     { name: kind.name === 'elections' ? 'Leader' : 'Held by', cell: ({ holder }) => (holder ? [h('strong', whoOf(holder)), ' ', share(holder)] : h('span.soft', 'nobody')) },
     kind.name === 'elections' && { name: 'Value', kind: 'mono', cell: ({ holder }) => holder && valueOf(holder) },
-    { name: 'Since', cell: ({ holder }) => holder?.since && h('time', { datetime: holder.since, title: moment(holder.since) }, ago(holder.since)) },
+    { name: 'Since', cell: ({ holder }) => holder?.since && when(holder.since) },
     { name: 'Fencing token', kind: 'number', cell: ({ holder }) => holder && holder.token },
     left.size > 0 && { name: 'Lease expires in', kind: 'number', cell: ({ holder }) => holder && left.get(holder.lease) && duration(seconds(left.get(holder.lease))) },
     { name: 'Waiting', cell: ({ item, first }) => first && queue(item.waiting) },

@@ -1,11 +1,12 @@
 // What the cluster runs, where, and what it prints.
 import { at, follow, get, write } from '../lib/api.js';
 import { fill, h, refill } from '../lib/dom.js';
-import { ago, moment, number } from '../lib/format.js';
+import { number } from '../lib/format.js';
 import { ask, badge, button, confirm, empty, failure, field, heading, loading, menu, panel, table, tell, toast } from '../lib/parts.js';
 import { may, mayAll, maySome } from '../lib/permissions.js';
 import { poll } from '../lib/refresh.js';
 import { whileCurrent } from '../lib/staleness.js';
+import { when } from '../lib/times.js';
 import { startProcess } from './processes/start.js';
 
 const STATES = { running: 'good', finished: 'good', failed: 'bad', orphaned: 'bad', starting: 'warn', pending: 'warn', stopping: 'warn' };
@@ -42,7 +43,7 @@ function rows(items, go, changed) {
     { name: 'State', cell: status },
     { name: 'Node', cell: ({ node, instances }) => node ?? instances?.map((one) => one.node).join(', ') ?? '–' },
     { name: 'Restarts', kind: 'number', cell: ({ restarts }) => number(restarts ?? 0) },
-    { name: 'Started', cell: ({ started_at: since }) => (since ? h('time', { datetime: since, title: moment(since) }, ago(since)) : '–') },
+    { name: 'Started', cell: ({ started_at: since }) => (since ? when(since) : '–') },
     { name: 'Last run', cell: lastRun },
     { name: 'Output', cell: ({ name }) => button('Show', () => go({ output: name }), { 'aria-label': `Show the output of ${name}` }) },
     { name: '', cell: (process) => may('write', 'process', process.name) && commands(process, changed) },
@@ -61,7 +62,7 @@ function status({ state, warning, last_failure: lastFailure }) {
 /** @param {{last_run?: {at: string, succeeded: boolean}, run_requested?: boolean}} job */
 function lastRun({ last_run: run, run_requested: isRequested }) {
   return [
-    run ? h('time', { datetime: run.at, title: moment(run.at) }, `${run.succeeded ? 'succeeded' : 'failed'} ${ago(run.at)}`) : '–',
+    run ? [run.succeeded ? 'succeeded ' : 'failed ', when(run.at)] : '–',
     isRequested && h('div.soft', 'A run is requested'),
   ];
 }

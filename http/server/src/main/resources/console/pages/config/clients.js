@@ -1,9 +1,10 @@
 // Which clients applied a value, and which refused it for what reason.
 import { get } from '../../lib/api.js';
 import { fill, h, refill } from '../../lib/dom.js';
-import { ago, count, moment } from '../../lib/format.js';
+import { count } from '../../lib/format.js';
 import { badge, empty, loading, table } from '../../lib/parts.js';
 import { keepFresh } from '../../lib/refresh.js';
+import { when } from '../../lib/times.js';
 
 const SHOWN = 200;
 
@@ -25,7 +26,7 @@ export function clients(path, signal, revision) {
       { name: 'Status', cell: (one) => badge(one.status, one.status === 'applied' ? 'good' : 'bad') },
       { name: 'Revision', kind: 'number', cell: (one) => one.revision },
       { name: 'Reason', cell: (one) => one.reason },
-      { name: 'Reported', cell: (one) => h('time', { datetime: one.at, title: moment(one.at) }, ago(one.at)) },
+      { name: 'Reported', cell: (one) => when(one.at) },
     ], [...refused.items, ...all.items.filter((one) => one.status === 'applied')])
       : empty('No instance has reported', ['Instances report whether they could apply a value by sending ', h('code', 'POST /v1/config-acks')]));
   }

@@ -1,9 +1,10 @@
 // What became of a value: who changed it, when and why, and who voted how.
 import { at, get } from '../../lib/api.js';
 import { fill, h } from '../../lib/dom.js';
-import { ago, moment } from '../../lib/format.js';
+import { moment } from '../../lib/format.js';
 import { badge, button, empty, failure, loading } from '../../lib/parts.js';
 import { may, mayAll } from '../../lib/permissions.js';
+import { when } from '../../lib/times.js';
 import { rollBack } from '../changes/undo.js';
 import { authorization } from './protection.js';
 import { diffWithoutSecrets } from './sealed.js';
@@ -36,7 +37,7 @@ export function history(path, signal, restored) {
   const words = (item) => ({ delete: 'Deleted', rollout: `Roll-out ${item.state}` }[item.type] ?? (item.version === 1 ? 'Created' : 'Changed'));
   const entry = (item) => h('button', { type: 'button', 'aria-pressed': 'false', 'data-revision': item.revision, onclick: () => show(item) },
     h('strong', words(item)), item.author && h('span.soft', ` by ${item.author}`), (item.comment ?? item.reason) && h('div', item.comment ?? item.reason),
-    authorization(item), h('time.soft', { datetime: item.at, title: moment(item.at) }, `${ago(item.at)}, revision ${item.revision}`));
+    authorization(item), h('div.soft', when(item.at), `, revision ${item.revision}`));
 
   async function show(item) {
     versions.querySelectorAll('button').forEach((one) => one.setAttribute('aria-pressed', String(one.dataset.revision === String(item.revision))));

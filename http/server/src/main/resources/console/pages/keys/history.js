@@ -2,9 +2,10 @@
 import { at, get } from '../../lib/api.js';
 import { diff } from '../../lib/diff.js';
 import { fill, h } from '../../lib/dom.js';
-import { ago, moment } from '../../lib/format.js';
+import { moment } from '../../lib/format.js';
 import { button, choice, failure, loading, tell, toast } from '../../lib/parts.js';
 import { may } from '../../lib/permissions.js';
+import { when } from '../../lib/times.js';
 import { saveOver } from './save.js';
 
 const PAGE = 30;
@@ -38,7 +39,7 @@ export function historyView(key, now, signal, restored) {
 
   const entry = (item, index) => h('button', { type: 'button', 'aria-pressed': 'false', onclick: () => show(index) },
     h('strong', item.type === 'delete' ? 'Deleted' : item.version === 1 ? 'Created' : 'Changed'), item.author && h('span.soft', ` by ${item.author}`),
-    h('time.soft', { datetime: item.at, title: moment(item.at) }, `${ago(item.at)}, revision ${item.revision}`));
+    h('div.soft', when(item.at), `, revision ${item.revision}`));
 
   function show(index) {
     versions.querySelectorAll('button').forEach((one, of) => one.setAttribute('aria-pressed', String(of === index)));

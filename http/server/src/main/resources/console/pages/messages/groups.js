@@ -1,9 +1,10 @@
 // Groups: who is present now.
 import { at, get } from '../../lib/api.js';
 import { fill, h, refill } from '../../lib/dom.js';
-import { ago, moment, number } from '../../lib/format.js';
+import { number } from '../../lib/format.js';
 import { button, empty, loading, panel, table } from '../../lib/parts.js';
 import { keepFresh, poll } from '../../lib/refresh.js';
+import { when } from '../../lib/times.js';
 import { opener } from './parts.js';
 
 /** Begins the names of the groups that hold the users of chat rooms, which only the chat's API can read. */
@@ -48,7 +49,7 @@ export function groupView({ name, signal, go }) {
       fill(list, members.length === 0 ? empty('No members', name.startsWith(ROOM) ? 'Nobody is connected to this room.' : 'A member joins with a PUT request, and stays as long as it repeats the request.') : table(name, [
         { name: 'Member', cell: ({ member }) => h('strong', member) },
         { name: 'Node', cell: ({ node }) => node },
-        { name: 'Joined', cell: ({ joined_at: since }) => h('time', { datetime: since, title: moment(since) }, ago(since)) },
+        { name: 'Joined', cell: ({ joined_at: since }) => when(since) },
         { name: 'Data', kind: 'mono', cell: ({ data }) => JSON.stringify(data) },
       ], members));
     },

@@ -1,10 +1,11 @@
 // Chat rooms.
 import { at, follow, get, write } from '../../lib/api.js';
 import { h, refill, repeat } from '../../lib/dom.js';
-import { ago, number } from '../../lib/format.js';
+import { number } from '../../lib/format.js';
 import { button, field, loading, panel, table, tell } from '../../lib/parts.js';
 import { may } from '../../lib/permissions.js';
 import { keepFresh, poll } from '../../lib/refresh.js';
+import { when } from '../../lib/times.js';
 import { opener, talk, writer } from './parts.js';
 
 const USER = 'parley.user';
@@ -21,7 +22,7 @@ function rooms(signal, go) {
     draw: (all) => refill(list, all.length > 0 && table('Rooms', [
       { name: 'Room', cell: ({ room }) => button(room, () => go({ name: room }), { kind: 'link' }) },
       { name: 'Messages', kind: 'number', cell: ({ messages }) => number(messages) },
-      { name: 'Last message', cell: ({ last_at: last }) => (last ? ago(last) : '–') },
+      { name: 'Last message', cell: ({ last_at: last }) => (last ? when(last) : '–') },
     ], all)),
   });
   return panel('Rooms', list, h('div.content', opener('Room', go, 'A room is created by its first message.')));

@@ -1,10 +1,11 @@
 // A row for each node. Rows stay while their cells change, so that an open menu and the focus do.
 import { at, get, write } from '../../lib/api.js';
 import { fill, h } from '../../lib/dom.js';
-import { ago, bytes, count, moment } from '../../lib/format.js';
+import { bytes, count } from '../../lib/format.js';
 import { badge, confirm, menu, meter, panel, tell, toast } from '../../lib/parts.js';
 import { mayAll } from '../../lib/permissions.js';
 import { whileCurrent } from '../../lib/staleness.js';
+import { when } from '../../lib/times.js';
 import { demote, promote, replace } from './voters.js';
 
 const STATES = { ready: 'good', suspected: 'bad', stalled: 'bad', away: 'bad', leaving: 'warn' };
@@ -52,7 +53,7 @@ export function nodeTable(signal, changed) {
         fill(cells[3], applied ?? '–');
         const behind = applied === undefined ? null : Math.max(0, revision - applied);
         fill(cells[4], behind === null ? '–' : behind === 0 ? h('span.soft', 'none') : count(behind, 'revision'));
-        fill(cells[7], member.since ? h('time', { datetime: member.since, title: moment(member.since) }, ago(member.since)) : 'not connected');
+        fill(cells[7], member.since ? when(member.since) : 'not connected');
         if (!row.isConnected) body.append(row);
       }
     },

@@ -6,7 +6,7 @@ import { ask, choice, field, toast } from '../../lib/parts.js';
 
 const TYPES = [['singleton', 'Singleton'], ['job', 'Scheduled job'], ['json', 'JSON']];
 const DESCRIPTIONS = {
-  singleton: 'A singleton runs on one node at a time, and moves to another node if its node fails.',
+  singleton: 'A singleton runs on one node at a time, and moves to another node if its node fails. To try one without any setup, choose the heartbeat.',
   job: 'A scheduled job runs at the given times, on one node only.',
   json: 'A specification can also set the redundancy, the placement and the restarts, or name a kind from a plugin.',
 };
@@ -23,7 +23,7 @@ function kindsOfWork() {
     command: {
       title: 'Run a program on a node',
       fields: [
-        field('Program', command, 'The program must be defined in the nodes’ setting processes.commands. A heartbeat needs no such setup.'),
+        field('Program', command, 'The program must be defined in the nodes’ setting processes.commands.'),
         field('Parameters', parameters, 'Optional. Enter one placeholder=value on each line.')],
       arguments: () => ({ command: command.value.trim(), parameters: parametersIn(parameters.value) }),
     },

@@ -5,11 +5,12 @@ import { number } from '../../lib/format.js';
 import { loadModule } from '../../lib/modules.js';
 import { loading, panel, table } from '../../lib/parts.js';
 import { poll } from '../../lib/refresh.js';
+import { when } from '../../lib/times.js';
 import { subjectText } from '../config/cells.js';
 import { SHARED } from '../config/stored.js';
 import { dismiss, isDismissed } from './dismissed.js';
 import { reviewLink, rolloutLink, serviceLink } from './links.js';
-import { stateBadge, when } from './parts.js';
+import { stateBadge } from './parts.js';
 
 const CARDS_MAX = 3;
 const ROLLOUTS = '/v1/config-rollouts';

@@ -4,12 +4,13 @@ import { h } from '../../lib/dom.js';
 import { count, number } from '../../lib/format.js';
 import { parseJson } from '../../lib/json.js';
 import { badge, button } from '../../lib/parts.js';
+import { when } from '../../lib/times.js';
 import { reviewButtons, rolloutButtons } from '../changes/decisions.js';
 import { schemaTable, subjectText } from '../config/cells.js';
 import { stageList } from '../config/rollouts.js';
 import { targetSummary, untriedInReview, untriedInRollout } from '../config/targets.js';
 import { reviewLink, rolloutLink } from './links.js';
-import { changeLine, reopenButton, STATE_KIND, when } from './parts.js';
+import { changeLine, reopenButton, STATE_KIND } from './parts.js';
 
 const CHANGES_SHOWN = 3;
 

@@ -5,6 +5,7 @@ import { sameJson, toJson } from '../../lib/json.js';
 import { button, empty, loading, menu } from '../../lib/parts.js';
 import { maySome } from '../../lib/permissions.js';
 import { poll } from '../../lib/refresh.js';
+import { when } from '../../lib/times.js';
 import { breakable } from '../config/breaks.js';
 import { environmentCommands } from '../config/commands.js';
 import { withoutSecrets } from '../config/sealed.js';
@@ -16,7 +17,7 @@ import { grid } from './grid.js';
 import { runsOldConfiguration } from './instances.js';
 import { configLink } from './links.js';
 import { readMerged, valuesIn } from './merged.js';
-import { environmentName, restrictionBadges, searchField, when } from './parts.js';
+import { environmentName, restrictionBadges, searchField } from './parts.js';
 import { pipelineSentence } from './pipeline.js';
 
 const COLUMNS_AT_FIRST = 6;

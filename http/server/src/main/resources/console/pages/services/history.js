@@ -1,8 +1,9 @@
 // The releases that changed a service or the shared layers: who made each one, when and why.
 import { fill, h, refill } from '../../lib/dom.js';
-import { ago, count, moment } from '../../lib/format.js';
+import { count, moment } from '../../lib/format.js';
 import { button, empty, failure, loading } from '../../lib/parts.js';
 import { may, mayAll, maySome } from '../../lib/permissions.js';
+import { when } from '../../lib/times.js';
 import { nameOf } from '../config/files/paths.js';
 import { authorization } from '../config/protection.js';
 import { BASE, layerOf, layersAt, SHARED } from '../config/stored.js';
@@ -98,7 +99,7 @@ function releaseItem(service, release, shownProfile, all) {
   const laterIn = (prefix) => all.filter((other) => other.revision > revision && isWithin(prefix, other)).length;
   return h('li', { class: rollout && 'reverted' },
     h('div', h('h2', title),
-      h('p.soft', author && [h('strong', author), ' · '], h('time', { datetime: at }, `${moment(at)} (${ago(at)})`), ` · revision ${revision}`),
+      h('p.soft', author && [h('strong', author), ' · '], `${moment(at)} (`, when(at), ')', ` · revision ${revision}`),
       release.reason && h('p', release.reason), authorization(release), lines),
     h('span.actions', rollout ? reopenButton({ id: rollout, state: release.state, paths: changes.map(({ path }) => path) }, app) : [
       changes.every(({ path }) => may('write', 'config', path))

@@ -2,7 +2,9 @@
 import { fill, h, refill } from '../../lib/dom.js';
 import { count, number } from '../../lib/format.js';
 import { badge, button, empty, loading, table } from '../../lib/parts.js';
-import { searchField, when } from './parts.js';
+import { whileCurrent } from '../../lib/staleness.js';
+import { when } from '../../lib/times.js';
+import { searchField } from './parts.js';
 
 const ROWS_PER_STEP = 100;
 const STATES = {
@@ -27,7 +29,7 @@ export function instancesTab({ place, service, params, go }) {
   function draw() {
     if (!service.fleet) return;
     const { items } = service.fleet;
-    fill(summary, `${count(items.filter(({ state }) => state !== 'gone').length, 'instance')} connected, ${number(items.filter(runsOldConfiguration).length)} with an old configuration`);
+    fill(summary, whileCurrent(`${count(items.filter(({ state }) => state !== 'gone').length, 'instance')} connected, ${number(items.filter(runsOldConfiguration).length)} with an old configuration`));
     const words = search.value.toLowerCase().split(/\s+/);
     const rows = items.filter(({ client, labels, profiles, state, reason = '' }) => words.every((word) => `${client} ${labels} ${profiles} ${state} ${reason}`.toLowerCase().includes(word)))
       .sort((a, b) => rankOf(a) - rankOf(b));
@@ -38,11 +40,11 @@ export function instancesTab({ place, service, params, go }) {
     }
     refill(result, table('Instances', [
       { name: 'Instance', kind: 'mono', cell: ({ client }) => client },
-      { name: 'State', cell: ({ state }) => badge(state, STATES[state][0]) },
+      { name: 'State', cell: ({ state }) => whileCurrent(badge(state, STATES[state][0]), badge(`was ${state}`)) },
       { name: 'Environment', cell: ({ profiles }) => profiles.replaceAll(',', ', ') },
       { name: 'Details', kind: 'wide', cell: ({ state, reason }) => reason || STATES[state][1] },
       { name: 'Labels', cell: ({ labels }) => labels && h('div.few', labels.split(',').map((label) => badge(label))) },
-      { name: 'Last seen', kind: 'soft', cell: (item) => [item.state === 'gone' ? when(item.last_seen) : 'now', ` on ${item.node}`] },
+      { name: 'Last seen', kind: 'soft', cell: (item) => [item.state === 'gone' ? when(item.last_seen) : whileCurrent('now', 'at the last refresh'), ` on ${item.node}`] },
     ], rows.slice(0, limit)), rows.length > limit && h('div.pager',
       h('span.soft', `${number(limit)} of ${number(rows.length)}`), button('Show more', () => { limit += ROWS_PER_STEP; draw(); })));
   }

@@ -1,6 +1,5 @@
 // What the list of services and the parts of a service's page share.
 import { h } from '../../lib/dom.js';
-import { ago, moment } from '../../lib/format.js';
 import { icon } from '../../lib/icons.js';
 import { badge, button } from '../../lib/parts.js';
 import { may } from '../../lib/permissions.js';
@@ -37,8 +36,6 @@ export function layerName(path, app) {
   const name = profile === BASE ? 'base' : profile;
   return owner === app ? name : `${owner === SHARED ? 'shared' : owner} ${name}`;
 }
-
-export const when = (time) => h('time', { datetime: time, title: moment(time) }, ago(time));
 
 export const searchField = (label, value, oninput) => h('input', { type: 'search', placeholder: label, 'aria-label': label, value: value ?? '', oninput });
 

@@ -4,7 +4,7 @@ import { count } from '../../../lib/format.js';
 import { button, loading, menu, panel, table, tell } from '../../../lib/parts.js';
 import { accessMode, mayAll, maySome } from '../../../lib/permissions.js';
 import { poll } from '../../../lib/refresh.js';
-import { when } from '../../services/parts.js';
+import { when } from '../../../lib/times.js';
 import { stageText } from '../cells.js';
 import { editFreeze, newFreeze, unfreeze } from './freeze.js';
 import { editProtection, newProtection, unprotect } from './protect.js';
