@@ -701,7 +701,7 @@ schemas:
   ReportPage:
     items: The last report of each client
   RolloutList:
-    items: The last 200 roll-outs, newest first
+    items: Up to 200 recent roll-outs, newest first
   RestartIntensity:
     restarts: How many restarts are allowed, 0 to 1,000; the default is 5
     within: The period in which restarts are counted; the default is 10s

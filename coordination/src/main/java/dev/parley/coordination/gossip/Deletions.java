@@ -5,8 +5,13 @@ import dev.parley.store.chat.Erasure;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Claimant;
 import dev.parley.store.data.CountedLimit;
+import dev.parley.store.data.HolderAccount;
+import dev.parley.store.data.Holding;
 import dev.parley.store.data.Malformed;
+import dev.parley.store.data.Reserve;
+import dev.parley.store.data.Shortage;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -71,26 +76,29 @@ public final class Deletions implements PeerService {
 
     private record Survey(Replies replies, Map<Author, Long> newest) {}
 
-    /** @param incompleteAtNanos when a confirmation was last seen to be missing */
-    private record Pending(Erasure erasure, Replies confirmations, AtomicLong incompleteAtNanos) {}
+    /**
+     * @param holder the user who has asked this process for the deletion; empty if the deletion began elsewhere
+     * @param incompleteAtNanos when a confirmation was last seen to be missing
+     */
+    private record Pending(Erasure erasure, String holder, Replies confirmations, AtomicLong incompleteAtNanos) {}
 
     private final Mesh mesh;
     private final String self;
     private final int service;
-    private final CountedLimit limit;
+    private final Reserve reserve;
     private final Store store;
     private final LongSupplier nanos;
     private final AtomicLong lastSurvey;
     private final Map<Long, Survey> surveys = new ConcurrentHashMap<>();
     private final Map<String, Map<Erasure, Pending>> byName = new HashMap<>();
-    private int count;
+    private final HolderAccount account = new HolderAccount();
 
     /** @param service the number under which the caller registers this object with the mesh */
     public Deletions(Mesh mesh, int service, CountedLimit limit, Store store, LongSupplier nanos) {
         this.mesh = mesh;
         this.self = mesh.self().node();
         this.service = service;
-        this.limit = limit;
+        this.reserve = Reserve.above(limit);
         this.store = store;
         this.nanos = nanos;
         // A late reply to this node's previous process must not match a new survey.
@@ -98,8 +106,8 @@ public final class Deletions implements PeerService {
     }
 
     /** Deletes all messages that the reachable nodes have under the name. */
-    public Result delete(String name, Duration timeout) {
-        if (count() >= limit.max()) {
+    public Result delete(String name, Claimant claimant, Duration timeout) {
+        if (reserve.check(claimant, account.of(claimant.user()), count(), 1).isPresent()) {
             return Result.TOO_MANY;
         }
         long deadline = nanos.getAsLong() + timeout.toNanos();
@@ -107,7 +115,9 @@ public final class Deletions implements PeerService {
         if (erasure.isEmpty()) {
             return Result.UNANSWERED;
         }
-        List<Pending> parts = erasure.get().parts().stream().map(this::remember).toList();
+        List<Pending> parts = erasure.get().parts().stream()
+                .map(part -> remember(part, claimant.user()))
+                .toList();
         return parts.stream().allMatch(part -> erase(part, deadline)) ? Result.DELETED : Result.UNCONFIRMED;
     }
 
@@ -180,7 +190,7 @@ public final class Deletions implements PeerService {
 
     /** Continues a deletion that was stored before this node restarted. */
     public void resume(Erasure erasure) {
-        remember(erasure);
+        remember(erasure, "");
     }
 
     /** Repeats the unconfirmed erasures and forgets the finished ones. Call it about twice a second. */
@@ -226,7 +236,7 @@ public final class Deletions implements PeerService {
                             .merge(author, last, Math::max));
                     survey.replies().add(from.node());
                 });
-            case ERASE -> eraseFor(from.node(), remember(Erasure.read(in)));
+            case ERASE -> eraseFor(from.node(), remember(Erasure.read(in), ""));
             case ERASED ->
                 find(Erasure.read(in))
                         .ifPresent(pending -> pending.confirmations().add(from.node()));
@@ -270,25 +280,34 @@ public final class Deletions implements PeerService {
         return erasures != null && erasures.keySet().stream().anyMatch(erasure -> sequence <= erasure.lastOf(author));
     }
 
-    public CountedLimit limit() {
-        return limit;
+    /** Why a deletion of the claimant has just ended with {@link Result#TOO_MANY}. */
+    public Shortage shortage(Claimant claimant) {
+        return reserve.explain(claimant, account.of(claimant.user()), count());
+    }
+
+    /** Of the deletions that began in this process. */
+    public List<Holding> largestHolders() {
+        return account.largestUsers();
     }
 
     /** The number of erasures that this node still remembers. */
-    public synchronized int count() {
-        return count;
+    public int count() {
+        return (int) account.total();
     }
 
-    private synchronized Pending remember(Erasure erasure) {
+    private synchronized Pending remember(Erasure erasure, String holder) {
         return byName.computeIfAbsent(erasure.name(), name -> new HashMap<>(2)).computeIfAbsent(erasure, unknown -> {
-            count++;
-            return new Pending(erasure, new Replies(), new AtomicLong(nanos.getAsLong()));
+            account.add(holder, 1);
+            return new Pending(erasure, holder, new Replies(), new AtomicLong(nanos.getAsLong()));
         });
     }
 
     private synchronized void forget(Erasure erasure) {
         byName.computeIfPresent(erasure.name(), (name, erasures) -> {
-            count -= erasures.remove(erasure) == null ? 0 : 1;
+            Pending forgotten = erasures.remove(erasure);
+            if (forgotten != null) {
+                account.add(forgotten.holder(), -1);
+            }
             return erasures.isEmpty() ? null : erasures;
         });
     }

@@ -5,6 +5,7 @@ import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.HolderAccount;
 import dev.parley.store.data.Holding;
 import dev.parley.store.data.Reserve;
+import dev.parley.store.data.Shortage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,11 @@ public final class NameShares {
         if (creator != null) {
             account.add(creator, -1);
         }
+    }
+
+    /** Explains a refusal that the claimant has just met. Any thread may call this method. */
+    public Shortage shortage(Claimant claimant, int existing) {
+        return reserve.explain(claimant, account.of(claimant.user()), existing);
     }
 
     /** Any thread may call this method. */

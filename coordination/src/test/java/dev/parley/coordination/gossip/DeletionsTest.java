@@ -11,6 +11,10 @@ import dev.parley.coordination.gossip.chat.Chat;
 import dev.parley.coordination.gossip.chat.ChatPosition;
 import dev.parley.store.chat.ChatMessage;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Claimant;
+import dev.parley.store.data.CountedLimit;
+import dev.parley.store.data.Holding;
+import dev.parley.store.data.Shortage;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -82,7 +86,9 @@ final class DeletionsTest {
     }
 
     private void delete(String node) {
-        deletions(node).forEach(each -> assertEquals(Deletions.Result.DELETED, each.delete(NAME, TIMEOUT)));
+        deletions(node)
+                .forEach(
+                        each -> assertEquals(Deletions.Result.DELETED, each.delete(NAME, Claimant.ANONYMOUS, TIMEOUT)));
     }
 
     private List<String> room(String node, Chat.Reading reading) {
@@ -111,6 +117,28 @@ final class DeletionsTest {
             skippedNanos.addAndGet(TimeUnit.SECONDS.toNanos(4));
             return NODES.stream().flatMap(this::deletions).allMatch(each -> each.count() == 0);
         });
+    }
+
+    @Test
+    void aUserWhoFillsTheDeletionsWhileAMemberIsDownLeavesTheReserveToOthers() {
+        kill("n3");
+        CountedLimit limit = CountedLimit.CHANNEL_DELETIONS;
+        Deletions deletions = channels.get("n1").deletions();
+        var greedy = new Claimant("greedy", false);
+        while (deletions.count() < limit.max()) {
+            assertEquals(Deletions.Result.DELETED, publishAndDelete("g" + deletions.count(), greedy));
+        }
+
+        assertEquals(Deletions.Result.TOO_MANY, publishAndDelete(NAME, greedy));
+        assertEquals(new Shortage(limit, limit.max(), true), deletions.shortage(greedy));
+        assertEquals(Deletions.Result.TOO_MANY, publishAndDelete(NAME, Claimant.ANONYMOUS));
+        assertEquals(Deletions.Result.DELETED, publishAndDelete(NAME, new Claimant("ann", false)));
+        assertEquals(List.of(new Holding("greedy", limit.max()), new Holding("ann", 1)), deletions.largestHolders());
+    }
+
+    private Deletions.Result publishAndDelete(String name, Claimant claimant) {
+        assertTrue(channels.get("n1").publish(name, Bytes.utf8("x")).isPresent());
+        return channels.get("n1").deletions().delete(name, claimant, TIMEOUT);
     }
 
     @Test

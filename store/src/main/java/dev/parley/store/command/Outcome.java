@@ -355,7 +355,7 @@ public sealed interface Outcome {
      * The cluster holds as many of these as it takes.
      *
      * @param limit which bound: {@code leases}, {@code keys-per-lease} or {@code members}
-     * @param isOwnShare whether the user's own share is used up, as opposed to the room that all users have in common
+     * @param isOwnShare whether a user who holds nothing would still have found room
      */
     @StoredAs(16)
     record LimitReached(

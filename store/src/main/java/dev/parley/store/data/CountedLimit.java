@@ -67,8 +67,8 @@ public enum CountedLimit {
             "look up older approvals in the history of the configuration"),
     CHANNELS(Scope.CLUSTER, 256, 12, "delete unused channels; GET /v1/channels lists them all"),
     ROOMS(Scope.CLUSTER, 1_000, 50, "delete unused chat rooms; GET /v1/chat/rooms?all=true lists them all"),
-    CHANNEL_DELETIONS(Scope.CLUSTER, 5_000, 0, "start or remove the members that are down"),
-    ROOM_DELETIONS(Scope.CLUSTER, 5_000, 0, "start or remove the members that are down"),
+    CHANNEL_DELETIONS(Scope.CLUSTER, 5_000, 250, "start or remove the members that are down"),
+    ROOM_DELETIONS(Scope.CLUSTER, 5_000, 250, "start or remove the members that are down"),
     GROUP_MEMBERS(Scope.NODE, 10_000, 0, "let clients join through other nodes"),
     CHAT_CLIENTS(Scope.NODE, 5_000, 0, "spread the clients over more nodes"),
     CONNECTIONS(Scope.NODE, 20_000, 0, "spread the clients over more nodes"),
@@ -163,13 +163,5 @@ public enum CountedLimit {
             return ceiling();
         }
         return !claimant.user().isEmpty() && held < share ? max + max / 5 : max;
-    }
-
-    /** Whether the claimant's own holding bars it from the reserve. Otherwise a refusal means that there is no room for such a claimant. */
-    public boolean isShareUsedUp(Claimant claimant, long held) {
-        return share > 0
-                && held >= share
-                && !claimant.isAdministrator()
-                && !claimant.user().isEmpty();
     }
 }

@@ -3,7 +3,7 @@ package dev.parley.store.data;
 import java.util.Optional;
 
 /**
- * Decides how full a limit may become for each claimant, where a node decides in memory. The last part of the limit is for users who
+ * Decides how full a limit may become for each claimant. The last part of the limit is for users who
  * hold little, and the very last for administrators. {@link Claimant#ANONYMOUS} meets the plain limit.
  */
 public sealed interface Reserve {
@@ -36,6 +36,11 @@ public sealed interface Reserve {
         return added <= 0 || total + added <= max
                 ? Optional.empty()
                 : Optional.of(new Shortage(limit(), max, total + added <= maxFor(claimant, added)));
+    }
+
+    /** Why the claimant was just refused one more item. If room has been made since, the reason is the plain limit. */
+    default Shortage explain(Claimant claimant, long held, long total) {
+        return check(claimant, held, total, 1).orElse(new Shortage(limit(), max(), false));
     }
 
     /** The shares of {@link CountedLimit#maxFor}. */

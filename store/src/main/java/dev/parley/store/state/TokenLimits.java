@@ -14,6 +14,7 @@ import dev.parley.store.view.Holdings;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
 
 /**
  * Decides whether a user gets another token. The cluster's number of tokens is bounded, but the bound depends on who asks, so that nobody
@@ -31,27 +32,27 @@ final class TokenLimits {
 
     static Optional<Outcome> refusal(BatchContext run, Submission submission, String user, UserBinding binding) {
         boolean isPerson = binding instanceof UserBinding.Person;
-        long max = CountedLimit.TOKENS.max();
-        boolean isOwnShare = false;
-        if (startCounting(run)) {
-            // A node submits a sign-in as the operator, but on behalf of the person.
-            boolean isOperator = submission.user().equals(Submission.OPERATOR);
-            var claimant = new Claimant(user, !isPerson && isOperator);
-            long held = Holdings.TOKENS.of(run.map(), user);
-            boolean isShareUsedUp = CountedLimit.TOKENS.isShareUsedUp(claimant, held);
-            boolean hasRootReserve = run.hasShares()
-                    && !isShareUsedUp
-                    && !isOperator
-                    && run.rightsOf(submission.user()).isUnlimited();
-            max = hasRootReserve ? MAX_FOR_ROOT : CountedLimit.TOKENS.maxFor(claimant, held);
-            isOwnShare = isShareUsedUp && run.formatLevel() >= EntryCodec.LEVEL_OF_SHARES;
-        } else if (!isPerson) {
+        boolean isCounted = startCounting(run);
+        if (!isCounted && !isPerson) {
             return Optional.empty(); // AccessChanges applies the single limit of the former levels
         }
-        max -= isPerson ? WITHHELD_FROM_PEOPLE : 0;
-        return new AccessChanges(run).count(Family.TOKEN) >= max
-                ? Optional.of(new Outcome.LimitReached(CountedLimit.TOKENS.text(), max, isOwnShare))
-                : Optional.empty();
+        // A node submits a sign-in as the operator, but on behalf of the person.
+        boolean isOperator = submission.user().equals(Submission.OPERATOR);
+        Claimant claimant = isCounted ? new Claimant(user, !isPerson && isOperator) : Claimant.ANONYMOUS;
+        boolean isByRoot = run.hasShares()
+                && !isOperator
+                && run.rightsOf(submission.user()).isUnlimited();
+        LongUnaryOperator maxFor = held -> (isByRoot && held < CountedLimit.TOKENS.share()
+                        ? MAX_FOR_ROOT
+                        : CountedLimit.TOKENS.maxFor(claimant, held))
+                - (isPerson ? WITHHELD_FROM_PEOPLE : 0);
+        long max = maxFor.applyAsLong(Holdings.TOKENS.of(run.map(), user));
+        long total = new AccessChanges(run).count(Family.TOKEN);
+        if (total < max) {
+            return Optional.empty();
+        }
+        boolean isOwnShare = run.formatLevel() >= EntryCodec.LEVEL_OF_SHARES && total < maxFor.applyAsLong(0);
+        return Optional.of(new Outcome.LimitReached(CountedLimit.TOKENS.text(), max, isOwnShare));
     }
 
     /** Records that a token is about to be created, replaced or deleted. An empty user stands for no token. */

@@ -10,6 +10,7 @@ import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.MapView;
+import dev.parley.store.data.Reserve;
 import dev.parley.store.data.SystemKeys;
 import java.util.List;
 import java.util.Optional;
@@ -76,20 +77,19 @@ public record LimitCheck(MapView view, long revision) {
     }
 
     Optional<Outcome.LimitReached> reached(CountedLimit limit, long added, String user, int formatLevel) {
-        long total = used(limit).orElseThrow() + added;
-        if (added == 0 || total <= limit.max()) {
+        long total = used(limit).orElseThrow();
+        if (added == 0 || total + added <= limit.max()) {
             return Optional.empty();
         }
         Claimant claimant = hasReserve(limit, formatLevel) ? claimant(user, formatLevel) : Claimant.ANONYMOUS;
         boolean hasShares = formatLevel >= EntryCodec.LEVEL_OF_SHARES;
         long held = claimant.user().isEmpty() || claimant.isAdministrator()
                 ? 0
-                : new LimitHolders(view, revision).heldBy(limit, user, hasShares) + added - 1;
-        int max = limit.maxFor(claimant, held);
-        return total <= max
-                ? Optional.empty()
-                : Optional.of(
-                        new Outcome.LimitReached(limit.text(), max, hasShares && limit.isShareUsedUp(claimant, held)));
+                : new LimitHolders(view, revision).heldBy(limit, user, hasShares);
+        return Reserve.above(limit)
+                .check(claimant, held, total, added)
+                .map(shortage ->
+                        new Outcome.LimitReached(limit.text(), shortage.max(), hasShares && shortage.isOwnShare()));
     }
 
     private static boolean hasReserve(CountedLimit limit, int formatLevel) {

@@ -16,7 +16,9 @@ import dev.parley.store.command.EntryCodec;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Claimant;
 import dev.parley.store.data.CountedLimit;
+import dev.parley.store.data.Holding;
 import dev.parley.store.data.MemoryBudget;
+import dev.parley.store.data.Shortage;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -192,6 +194,18 @@ public final class Channels implements PeerService, AutoCloseable {
             topics.remove(name);
             shares.remove(name);
         }
+    }
+
+    /** Why the claimant could not create a topic just now. */
+    public Shortage shortage(Claimant claimant) {
+        synchronized (topics) {
+            return shares.shortage(claimant, topics.size());
+        }
+    }
+
+    /** Of the topics that were created through this process. */
+    public List<Holding> largestHolders() {
+        return shares.largestHolders();
     }
 
     public Deletions deletions() {

@@ -13,7 +13,9 @@ import dev.parley.store.chat.IncompleteMark;
 import dev.parley.store.chat.RoomRetention;
 import dev.parley.store.data.Claimant;
 import dev.parley.store.data.CountedLimit;
+import dev.parley.store.data.Holding;
 import dev.parley.store.data.MemoryBudget;
+import dev.parley.store.data.Shortage;
 import dev.parley.store.memory.MemoryAccount;
 import dev.parley.store.table.Scrub;
 import dev.parley.store.turns.Mutex;
@@ -196,7 +198,7 @@ public final class Chat implements AutoCloseable {
         record Broken() implements Result {}
 
         /** The message was not accepted because it would create another room. A retry will not help. */
-        record TooManyRooms() implements Result {}
+        record TooManyRooms(Shortage shortage) implements Result {}
 
         /** It may be there, or come to be. */
         record Unknown() implements Result {}
@@ -223,8 +225,11 @@ public final class Chat implements AutoCloseable {
         long startNanos = nanos.getAsLong();
         links.awaitClock(timeout.dividedBy(2));
         Duration remaining = timeout.minusNanos(nanos.getAsLong() - startNanos);
-        if (rooms.find(room).isEmpty() && !rooms.admit(room, creator.get())) {
-            return new Result.TooManyRooms();
+        if (rooms.find(room).isEmpty()) {
+            Claimant claimant = creator.get();
+            if (!rooms.admit(room, claimant)) {
+                return new Result.TooManyRooms(rooms.shortage(claimant));
+            }
         }
         Optional<Pending> posted = write(room, user, text, origin);
         if (posted.isEmpty()) {
@@ -333,6 +338,11 @@ public final class Chat implements AutoCloseable {
     /** Includes the rooms whose messages have all expired, which still count toward the limit. */
     public List<RoomInfo> allRooms() {
         return rooms.all().stream().map(Room::info).toList();
+    }
+
+    /** Of the rooms that were created through this process. */
+    public List<Holding> largestRoomHolders() {
+        return rooms.largestHolders();
     }
 
     public int roomCount() {

@@ -8,10 +8,13 @@ import dev.parley.store.chat.RoomRetention;
 import dev.parley.store.chat.RoomState;
 import dev.parley.store.data.Claimant;
 import dev.parley.store.data.CountedLimit;
+import dev.parley.store.data.Holding;
 import dev.parley.store.data.MemoryBudget;
+import dev.parley.store.data.Shortage;
 import java.lang.ref.WeakReference;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -51,6 +54,14 @@ final class Rooms {
             rooms.computeIfAbsent(name, this::awaitedOrFresh);
             return true;
         }
+    }
+
+    Shortage shortage(Claimant claimant) {
+        return shares.shortage(claimant, rooms.size());
+    }
+
+    List<Holding> largestHolders() {
+        return shares.largestHolders();
     }
 
     /** The room for a change that was admitted, even if the room has been deleted since. Only for the owner. */

@@ -14,6 +14,7 @@ import dev.parley.store.chat.ChatCheckpoint;
 import dev.parley.store.chat.ChatHistory;
 import dev.parley.store.chat.ChatMessage;
 import dev.parley.store.chat.RoomRetention;
+import dev.parley.store.data.Claimant;
 import dev.parley.store.storage.DamagedTables;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -173,7 +174,8 @@ final class TableRepairTest {
         fillArchive(10, LONG);
         cutOffAndDamage("old-5-");
         await().atMost(TIMEOUT)
-                .until(() -> n1().deletions().delete("scratch", Duration.ofSeconds(1)) == Deletions.Result.DELETED);
+                .until(() -> n1().deletions().delete("scratch", Claimant.ANONYMOUS, Duration.ofSeconds(1))
+                        == Deletions.Result.DELETED);
         await().atMost(TIMEOUT).until(() -> {
             skippedNanos.addAndGet(Duration.ofMinutes(20).toNanos());
             post("lobby", "the chat goes on");
@@ -201,7 +203,8 @@ final class TableRepairTest {
         cutOffAndDamage("old-5-");
 
         await().atMost(TIMEOUT)
-                .until(() -> n1().deletions().delete("archive", Duration.ofSeconds(1)) == Deletions.Result.DELETED);
+                .until(() -> n1().deletions().delete("archive", Claimant.ANONYMOUS, Duration.ofSeconds(1))
+                        == Deletions.Result.DELETED);
         awaitRepair();
         restart("n1");
         assertEquals(

@@ -299,10 +299,13 @@ public final class Routes implements Protocol {
     }
 
     private static void trackLimits(LimitMeters limits, GossipServices gossip, ChatService chat) {
-        limits.track(CountedLimit.CHANNELS, () -> gossip.channels().sizes().size());
-        limits.track(CountedLimit.CHANNEL_DELETIONS, gossip.channels().deletions()::count);
-        limits.track(CountedLimit.ROOMS, gossip.chat()::roomCount);
-        limits.track(CountedLimit.ROOM_DELETIONS, gossip.chat().deletions()::count);
+        limits.track(CountedLimit.CHANNELS, () -> gossip.channels().sizes().size())
+                .heldBy(gossip.channels()::largestHolders);
+        limits.track(CountedLimit.CHANNEL_DELETIONS, gossip.channels().deletions()::count)
+                .heldBy(gossip.channels().deletions()::largestHolders);
+        limits.track(CountedLimit.ROOMS, gossip.chat()::roomCount).heldBy(gossip.chat()::largestRoomHolders);
+        limits.track(CountedLimit.ROOM_DELETIONS, gossip.chat().deletions()::count)
+                .heldBy(gossip.chat().deletions()::largestHolders);
         limits.track(CountedLimit.GROUP_MEMBERS, gossip.groups()::ownCount);
         limits.track(CountedLimit.CHAT_CLIENTS, chat.clients()::get);
     }

@@ -16,9 +16,9 @@ import dev.parley.store.command.LockCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ProcessCommand;
 import dev.parley.store.command.QuotaCommand;
-import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.LeaseId;
+import dev.parley.store.data.Shortage;
 import dev.parley.store.replica.Replica.Refusal;
 import dev.parley.store.replica.Replica.Result;
 import java.util.Optional;
@@ -424,8 +424,8 @@ public final class Outcomes {
         };
     }
 
-    public static Problem limitReached(CountedLimit limit) {
-        return limitReached(new Outcome.LimitReached(limit.text(), limit.max()));
+    public static Problem limitReached(Shortage shortage) {
+        return limitReached(new Outcome.LimitReached(shortage.limit().text(), shortage.max(), shortage.isOwnShare()));
     }
 
     public static Problem limitReached(Outcome.LimitReached reached) {

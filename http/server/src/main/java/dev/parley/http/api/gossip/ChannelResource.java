@@ -22,7 +22,6 @@ import dev.parley.http.message.Times;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Claimant;
-import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Limits;
 import io.javalin.http.Context;
 import java.io.IOException;
@@ -88,8 +87,8 @@ public final class ChannelResource implements Resource {
         Bytes data = JsonObject.data(request, Channels.DATA_BYTES_MAX);
         Claimant creator =
                 channels.exists(topic) ? Claimant.ANONYMOUS : GossipNames.claimant(request.replica(), request.caller());
-        ChannelMessage message =
-                channels.publish(topic, data, creator).orElseThrow(() -> Outcomes.limitReached(CountedLimit.CHANNELS));
+        ChannelMessage message = channels.publish(topic, data, creator)
+                .orElseThrow(() -> Outcomes.limitReached(channels.shortage(creator)));
         JsonWriter json = new JsonWriter(96);
         return Answer.json(202, json.object().name("id").text(message.id()).end());
     }

@@ -25,7 +25,6 @@ import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.chat.ChatMessage;
 import dev.parley.store.data.Claimant;
-import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Limits;
 import io.javalin.http.Context;
 import java.io.IOException;
@@ -154,7 +153,7 @@ public final class ChatResource implements Resource {
                 json.name("durable_on").number(durableOn);
                 yield Answer.json(201, json.end()).header("Location", "/v1/chat/rooms/" + room + "/messages");
             }
-            case Chat.Result.TooManyRooms() -> throw Outcomes.limitReached(CountedLimit.ROOMS);
+            case Chat.Result.TooManyRooms(var shortage) -> throw Outcomes.limitReached(shortage);
             case Chat.Result.Refused(String why) -> throw Problem.of(ProblemType.QUEUE_FULL, why + ".");
             case Chat.Result.Broken() ->
                 throw Problem.of(

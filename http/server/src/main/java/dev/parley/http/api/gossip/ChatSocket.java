@@ -16,7 +16,6 @@ import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.chat.ChatMessage;
-import dev.parley.store.data.CountedLimit;
 import dev.parley.store.replica.Replica;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -277,7 +276,7 @@ final class ChatSocket implements WebSocketHandler {
                         json.name("authenticated_user").text(message.authenticatedUser());
                     }
                 }));
-            case Chat.Result.TooManyRooms() -> error(Outcomes.limitReached(CountedLimit.ROOMS), frame.clientId());
+            case Chat.Result.TooManyRooms(var shortage) -> error(Outcomes.limitReached(shortage), frame.clientId());
             case Chat.Result.Refused(String why) -> throw new WebSocketClosing(WebSocketClosing.OVERLOADED, why);
             case Chat.Result.Broken() ->
                 throw new WebSocketClosing(WebSocketClosing.OVERLOADED, "this node cannot write its chat history");

@@ -52,9 +52,10 @@ public final class GossipNames {
         String name = ResourceNames.ofPath(ctx.pathParam("id"));
         Duration timeout = request.params(List.of("timeout")).timeout();
         Duration left = LevelWait.await(request.replica(), EntryCodec.LEVEL_OF_RESERVES, timeout, Outcomes::refusal);
-        return switch (deletions.delete(name, left)) {
+        Claimant claimant = claimant(request.replica(), request.caller());
+        return switch (deletions.delete(name, claimant, left)) {
             case DELETED -> Answer.of(204);
-            case TOO_MANY -> throw Outcomes.limitReached(deletions.limit());
+            case TOO_MANY -> throw Outcomes.limitReached(deletions.shortage(claimant));
             case UNANSWERED ->
                 throw Problem.of(
                         ProblemType.NOT_READY, "Another node did not respond in time, so nothing was deleted.");

@@ -78,6 +78,20 @@ class OutcomesTest {
     }
 
     @Test
+    void aRefusalAtALimitSaysWhatIsFull() {
+        assertLimitRefusal(new Outcome.LimitReached("roles", 1_000, true), "share", "own share is used up");
+        assertLimitRefusal(new Outcome.LimitReached("roles", 1_200), "cluster", "the cluster is full");
+        assertLimitRefusal(new Outcome.LimitReached("keys-per-lease", 7), "", "7 keys-per-lease has been reached.");
+    }
+
+    private void assertLimitRefusal(Outcome.LimitReached reached, String exhausted, String words) {
+        var problem = put(submission -> new Result.Decided(reached, 78)).json();
+        assertEquals(reached.limit(), problem.path("limit").asText());
+        assertEquals(exhausted, problem.path("exhausted").asText());
+        assertTrue(problem.path("detail").asText().contains(words), problem::toString);
+    }
+
+    @Test
     void aBugIsAFaultWithoutAStackTraceAndIsCounted() {
         try (TestServer server = serve(
                 submission -> {

@@ -59,8 +59,9 @@ final class GossipNamesTest {
             assertEquals(2, send.apply("app_inside", "app" + i).status() / 100);
         }
         await().until(() -> send.apply("app_outside", "other").status() / 100 == 2);
-        assertEquals(
-                limit, send.apply("app_inside", "app-more").json().path("limit").asText());
+        var refusal = send.apply("app_inside", "app-more").json();
+        assertEquals(limit, refusal.path("limit").asText());
+        assertEquals("share", refusal.path("exhausted").asText());
         assertEquals(
                 max + 1, users.done("root", "GET " + path).json().path(limit).size());
 
