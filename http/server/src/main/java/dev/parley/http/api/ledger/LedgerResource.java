@@ -83,8 +83,11 @@ public final class LedgerResource implements Resource {
                         .get("read the proof of entry <sequence> of the ledger <context>", this::proof),
                 Route.replicated("/v1/ledgers/<context>/root", RouteRights.named(AccessKind.LEDGER), AuditClass.DATA)
                         .get("read the root of the ledger <context>", this::root),
+                // Loaded entries can name any author, so every level of the audit log records who loaded them.
                 Route.replicated(
-                                "/v1/ledgers/<context>/snapshot", RouteRights.named(AccessKind.LEDGER), AuditClass.DATA)
+                                "/v1/ledgers/<context>/snapshot",
+                                RouteRights.named(AccessKind.LEDGER),
+                                AuditClass.CONTROL)
                         .direct("GET", "start a download of the ledger <context>", snapshots::get)
                         .direct("PUT", "load a snapshot into the ledger <context>", snapshots::put),
                 Route.replicated("/v1/ledgers/<context>/watch", RouteRights.named(AccessKind.LEDGER), AuditClass.DATA)

@@ -86,6 +86,26 @@ final class AuditTrailTest {
     }
 
     @Test
+    void theLoadOfALedgerNamesItsUserAtTheUsualLevel() throws IOException {
+        try (AuditWriter audit = writer(Optional.empty(), WhenFull.DROP);
+                EnforcedServer enforced = new EnforcedServer(EnforcedServer.leading(TestServer.start(audit)))) {
+            TestServer server = enforced.server();
+            server.post("/v1/ledgers/payments/entries", "{\"key\":\"a\",\"value\":\"1\"}", enforced.root());
+            byte[] snapshot =
+                    server.get("/v1/ledgers/payments/snapshot", enforced.root()).bytes();
+
+            String loader = enforced.user("loader", "read ledger copy", "write ledger copy");
+            assertEquals(
+                    200,
+                    server.send("PUT", "/v1/ledgers/copy/snapshot", snapshot, loader)
+                            .status());
+
+            awaitLine("\"user\":\"loader\"", "Loaded a snapshot into the ledger copy");
+            assertFalse(log().contains("payments"), "appends and downloads are data");
+        }
+    }
+
+    @Test
     void refusedRequestsFailedLoginsAndChangesOfRightsAreKeptAndNoSecretIs() throws IOException {
         try (AuditWriter audit = writer(Optional.empty(), WhenFull.DROP);
                 TestServer server = TestServer.start(audit)) {
