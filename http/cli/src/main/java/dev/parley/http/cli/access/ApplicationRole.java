@@ -25,8 +25,8 @@ public record ApplicationRole(String name, List<Permission> permissions) {
     public static final String PREFIX = "app-";
 
     // The libraries keep the last run of each job, and the instances of each service, below these prefixes.
-    private static final String JOB_KEYS = "once-per/";
-    private static final String SERVICE_KEYS = "services/";
+    public static final String JOB_KEYS = "once-per/";
+    public static final String SERVICE_KEYS = "services/";
 
     private static final List<AccessKind> KINDS_WITH_PATHS = List.of(AccessKind.KEY, AccessKind.CONFIG);
     private static final List<AccessKind> KINDS_WITH_NAMES = List.of(

@@ -11,6 +11,8 @@ import java.util.stream.Collectors;
  * these names, so no two services may share one, and no application's prefix may cover the names of another application.
  */
 public final class RestartSemaphore {
+    public static final String PREFIX = "restarts.";
+
     /** The limit for the service's name and for its profiles, so that both fit into the 128 characters of a lock's name. */
     private static final int PART_CHARS_MAX = 59;
 
@@ -23,7 +25,7 @@ public final class RestartSemaphore {
 
     /** What all names of the application have before the dot that precedes the profiles. */
     public static String stem(String application) {
-        return "restarts." + shorten(escape(application));
+        return PREFIX + shorten(escape(application));
     }
 
     /** Applications and profiles may contain the dot that separates them here. */

@@ -141,6 +141,18 @@ final class AppAccess {
         return role.substring(ApplicationRole.PREFIX.length() + application.length());
     }
 
+    /** Warns if the new name gives the application's own roles access to the data of all teams. */
+    List<String> sharedNameWarnings(String newName) {
+        List<String> warnings = new ArrayList<>();
+        ownRoles.forEach((name, role) -> warnings.addAll(SharedNames.warnings(
+                newName,
+                successor(name, newName),
+                role.permissions().stream()
+                        .flatMap(permission -> carriedOver(permission, newName, true))
+                        .toList())));
+        return warnings;
+    }
+
     /** Warns of wildcards such as {@code shop-*} that match only one of the two names. */
     List<String> wildcardWarnings(String newName) {
         List<String> warnings = new ArrayList<>();

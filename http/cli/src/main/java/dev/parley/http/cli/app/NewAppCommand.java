@@ -79,6 +79,7 @@ public final class NewAppCommand extends AccessCommands.Asking {
             }
         }
         putGrantable(role).json().path("warnings").forEach(warning -> note("warning: " + warning.asText()));
+        SharedNames.warnings(name, role.name(), role.permissions()).forEach(this::warn);
         putUser(role.user(), List.of(role.name()), binding);
         claims.warnOfWildcards(terminal);
         if (out == null) {

@@ -39,6 +39,7 @@ final class RenameAppCommand extends WholeAppCommand {
             steps.addAll(attachments.removals(false));
         }
         attachments.access().wildcardWarnings(newName).forEach(this::warn);
+        attachments.access().sharedNameWarnings(newName).forEach(this::warn);
         warnOfHooks();
         if (!check(plan, descriptions(steps))) {
             return;

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The permissions that a command derives from a name cover nothing of anybody else. */
@@ -68,6 +69,40 @@ final class NewAppCommandTest {
                 .json()
                 .required("allowed")
                 .asBoolean();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        services                   | write key services/web/1           | other teams' registrations
+        once-per                   | write key once-per/report          | other teams' job records
+        web --coordinate services  | write key services/shop/1          | other teams' registrations
+        web --coordinate once-per  | write key once-per/report          | other teams' job records
+        restarts.web               | write lock restarts.web-api.prod   | the restarts of other services
+        parley.audit               | read ledger parley.audit           | the ledger parley.audit,
+        """)
+    void aNameThatAllTeamsShareGetsAWarning(String arguments, String permission, String warning) {
+        assertEquals(ExitCode.OK, create(("service new " + arguments).split(" ", -1)), printed::toString);
+
+        assertTrue(may(arguments.split(" ", -1)[0], permission));
+        assertTrue(printed.toString().contains(warning), printed::toString);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"services-api", "once", "restarts", "parley", "services --env prod", "web --coordinate web"})
+    void aSimilarNameGetsNoWarning(String arguments) {
+        assertEquals(ExitCode.OK, create(("service new " + arguments).split(" ", -1)), printed::toString);
+
+        assertFalse(printed.toString().contains("warning"), printed::toString);
+    }
+
+    @Test
+    void aRenameToASharedNameGetsTheWarningToo() {
+        create("service", "new", "web");
+        server.put("/v1/config/web/prod/pool", "1");
+
+        assertEquals(ExitCode.OK, run("service", "rename", "web", "services", "--plan"), printed::toString);
+        assertTrue(printed.toString().contains("other teams' registrations"), printed::toString);
     }
 
     @ParameterizedTest
