@@ -360,6 +360,8 @@
                 </goals>
                 <configuration>
                   <executable>${project.basedir}/src/package/build</executable>
+                  <!-- The script shows its progress only if it has the terminal. -->
+                  <inheritIo>true</inheritIo>
                   <arguments>
                     <argument>--bom</argument>
                     <argument>${project.build.directory}/bom.json</argument>

@@ -350,7 +350,7 @@ final class LauncherTest {
         if (!Files.exists(script)) {
             executable(script, Files.readString(Path.of("../..", "parley")));
             Files.createDirectories(directory.resolve(".mvn/build"));
-            for (String helper : List.of(".mvn/build/checkout", ".mvn/build/lock")) {
+            for (String helper : List.of(".mvn/build/checkout", ".mvn/build/lock", ".mvn/build/heartbeat")) {
                 executable(directory.resolve(helper), Files.readString(Path.of("../..", helper)));
             }
         }
