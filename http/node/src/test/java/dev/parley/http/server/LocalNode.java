@@ -17,6 +17,10 @@ public final class LocalNode implements AutoCloseable {
         return server.get(target).body();
     }
 
+    public void put(String target, byte[] body) {
+        server.send("PUT", target, body);
+    }
+
     /** Submits a command and waits for its outcome. */
     public void submit(Command command) {
         server.node().replica().submit(Submission.of(command), Duration.ofSeconds(10));

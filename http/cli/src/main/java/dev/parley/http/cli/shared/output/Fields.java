@@ -12,7 +12,7 @@ public final class Fields {
     private Fields() {}
 
     /** A line for each field of a record; what is inside another one has a dot in its name. */
-    public static List<String> lines(JsonNode object) {
+    static List<String> lines(JsonNode object) {
         List<String> lines = new ArrayList<>();
         add("", object, lines);
         return lines;

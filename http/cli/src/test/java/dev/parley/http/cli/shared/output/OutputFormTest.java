@@ -101,6 +101,30 @@ final class OutputFormTest {
     }
 
     @Test
+    void aTerminalTellsValuesApartThatAPipeShowsAsADash() {
+        printed("kv put kinds/dash -");
+        printed("kv put kinds/empty");
+        NODE.put("/v1/kv/kinds/binary", new byte[] {0, -1, -2});
+        printed("kv put kinds/quoted \"-\"");
+
+        assertEquals(
+                List.of("(binary, 3 bytes)", "\"-\"", "\"\"", "\"\\\"-\\\"\""),
+                lastCells(printed(StreamKind.TERMINAL, Map.of(), "kv ls kinds/ -o table")));
+        assertEquals(List.of("-", "-", "-", "\"-\""), lastCells(printed("kv ls kinds/ -o table")));
+    }
+
+    private static List<String> lastCells(String table) {
+        return table.lines().skip(1).map(row -> row.replaceFirst(".*  ", "")).toList();
+    }
+
+    @Test
+    void onlyATerminalGetsTheStatusInWords() {
+        assertTrue(printed(StreamKind.TERMINAL, Map.of(), "status").startsWith("state     ready\n"), out::toString);
+        assertTrue(printed(StreamKind.TERMINAL, Map.of(), "status -o table").contains("\napplied_index "));
+        assertTrue(printed("status").contains("\napplied_index "), out::toString);
+    }
+
+    @Test
     void aRecordHasALineForEachField() {
         assertTrue(printed("kv get db/host -o table").startsWith("""
             key                  db/host
