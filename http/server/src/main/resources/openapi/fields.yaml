@@ -331,7 +331,7 @@ schemas:
     prefix: The prefix that the report is about; specify either path or prefix
     revision: The revision that the client read
     status: applied or rejected
-    reason: Why the client rejected the value, up to 1,000 characters
+    reason: Why the client rejected the value, up to 1,000 characters; listed only for users who may read the client's own layers or write the changed paths
     node: The node that received the report
     at: When the report was received
   RolloutPlan:
@@ -1018,6 +1018,9 @@ schemas:
     user: The user who last saved the hook
     silent: Why the hook is not being called
     last_result: The result of the most recent delivery since the hook was saved
+    backlog: How many undelivered events have left the cluster's list and are kept for this hook
+    missed_events: How many events were dropped before the hook received them, since the hook was saved
+    last_missed_at: When the most recent of those events was dropped
   HookTest:
     delivered: True if the receiver accepted the message
     node: The node that made the call

@@ -359,7 +359,7 @@ schemas:
   Load: {node: text, table_bytes: integer, (disk): DiskSpace, until: time, interval_seconds: integer, requests: [integer], latency_micros: [integer], revisions: [integer], log_bytes: [integer], heap_bytes: [integer], (limits): [LimitUsage], (turns): TurnUsage}
   TurnUsage: {waited_millis: integer, refused: integer, worked_millis: integer, heaviest: text, heaviest_millis: integer}
   Event: {id: text, scope: text, category: text, name: text, node: text, at: time, stamp: integer, (revision): integer, correlation_id: text, data: json, text: text}
-  Hook: {id: text, event: text, url: text, priority: integer, revision: integer, (prefix): text, (profiles): [text], (format): text, (console_url): text, (url_hidden): boolean, (warning): text, (user): text, (silent): text, (last_result): HookResult}
+  Hook: {id: text, event: text, url: text, priority: integer, revision: integer, (prefix): text, (profiles): [text], (format): text, (console_url): text, (url_hidden): boolean, (warning): text, (user): text, (silent): text, (last_result): HookResult, (backlog): integer, (missed_events): integer, (last_missed_at): time}
   HookTest: {delivered: boolean, node: text, (status): integer, (error): text, (body): text}
   HookResult: {delivered: boolean, at: time, node: text, event: text, (error): text}
   Damage: {file: text, page: integer or null, repaired: boolean, what: text}

@@ -12,6 +12,8 @@ import dev.parley.store.rollout.ConfigClient;
 import dev.parley.store.rollout.TrialStatus;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -88,17 +90,37 @@ public final class RolloutReaders implements ClientMap.Reader {
         Seen reader = new Seen(rollout, client.name(), session, Objects.hash(target, uses), isHidden);
         if (seen.add(reader)) {
             seen.remove(new Seen(rollout, client.name(), session, Objects.hash(target, uses), !isHidden));
-            seenBytes.addAndGet(CLIENT_BYTES + client.name().length() + session.length() + uses.length());
-            add(new Group(rollout, since, !session.isEmpty(), target, uses, status), List.of(reader));
+            var group = new Group(rollout, since, !session.isEmpty(), target, uses, status);
+            seenBytes.addAndGet(bytes(group, reader));
+            add(group, List.of(reader));
             sendNext();
         }
     }
 
-    /** Clients name themselves as they like, and while nothing can be written, their names must not fill the memory. */
+    private static long bytes(Group group, Seen client) {
+        return CLIENT_BYTES
+                + client.client().length()
+                + client.session().length()
+                + group.uses().length();
+    }
+
+    /**
+     * Clients name themselves as they like, and while nothing can be written, their names must not fill the memory. A client that reads
+     * only once is not noted again, so only the roll-outs with the most waiting names lose them.
+     */
     private synchronized void forget() {
         seen.clear();
-        seenBytes.set(0);
-        waiting.clear();
+        Map<Long, Long> bytesByRollout = new HashMap<>();
+        waiting.forEach((group, clients) ->
+                clients.forEach(client -> bytesByRollout.merge(group.rollout(), bytes(group, client), Long::sum)));
+        long kept = bytesByRollout.values().stream().mapToLong(Long::longValue).sum();
+        while (kept > SEEN_BYTES_MAX / 2) {
+            long largest = Collections.max(bytesByRollout.entrySet(), Map.Entry.comparingByValue())
+                    .getKey();
+            kept -= Objects.requireNonNull(bytesByRollout.remove(largest));
+            waiting.keySet().removeIf(group -> group.rollout() == largest);
+        }
+        seenBytes.set(kept);
     }
 
     private synchronized void add(Group group, List<Seen> clients) {

@@ -8,10 +8,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /** The newest events as this node came to know of them, its own and the cluster's, in one order. Any thread. */
 public final class EventLog {
@@ -28,6 +30,7 @@ public final class EventLog {
 
     // Guarded by lock.
     private final Deque<Event> events = new ArrayDeque<>();
+    private final Deque<Positioned> unlisted = new ArrayDeque<>();
     private final EventQueue queue = new EventQueue();
     private long dropped;
     private long own;
@@ -120,8 +123,14 @@ public final class EventLog {
     private void list(Event event) {
         events.addLast(event);
         if (events.size() > EVENTS_MAX) {
-            events.removeFirst();
+            Event oldest = events.removeFirst();
             dropped++;
+            if (oldest.scope() == Scope.NODE) {
+                unlisted.addLast(new Positioned(oldest, dropped));
+            }
+            if (unlisted.size() > EVENTS_MAX) {
+                unlisted.removeFirst();
+            }
         }
         added.signalAll();
     }
@@ -269,6 +278,42 @@ public final class EventLog {
                 }
             }
             return new Page(List.copyOf(found), last);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** An event with its position in this list. */
+    public record Positioned(Event event, long position) {}
+
+    /** This node's own events that have left the list since the last call, oldest first. Only the delivery of hooks calls this. */
+    public List<Positioned> takeUnlisted() {
+        lock.lock();
+        try {
+            List<Positioned> taken = List.copyOf(unlisted);
+            unlisted.clear();
+            return taken;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** The first matching event of this node after a position, including those that {@link #takeUnlisted} has yet to return. */
+    public Optional<Positioned> nextOwn(long position, Predicate<Event> isWanted) {
+        lock.lock();
+        try {
+            for (Positioned own : unlisted) {
+                if (own.position() > position && isWanted.test(own.event())) {
+                    return Optional.of(own);
+                }
+            }
+            long at = dropped;
+            for (Event event : events) {
+                if (++at > position && event.scope() == Scope.NODE && isWanted.test(event)) {
+                    return Optional.of(new Positioned(event, at));
+                }
+            }
+            return Optional.empty();
         } finally {
             lock.unlock();
         }

@@ -38,7 +38,7 @@ final class Deliveries {
     record Call(RetryQueue line, Hook hook, RetryQueue.Waiting waiting, HookTarget target) {}
 
     /** An event has begun to wait because its hook's host cannot be reached. */
-    record Held(Hook hook, Event event, String reason) {}
+    record Held(RetryQueue line, Hook hook, Event event, String reason) {}
 
     /** @param send to be sent now, in this order */
     record Step(List<Call> send, List<Held> held, List<Change> changes) {}
@@ -72,6 +72,10 @@ final class Deliveries {
         return new Name(hook.id(), hook.created(), scope);
     }
 
+    List<RetryQueue> all(Event.Scope scope) {
+        return lines.values().stream().filter(line -> line.scope() == scope).toList();
+    }
+
     /** Those of a scope that wait for an event. */
     List<RetryQueue> idle(Event.Scope scope) {
         return lines.values().stream()
@@ -98,7 +102,7 @@ final class Deliveries {
                 if (line.noteOutage()) {
                     String reason =
                             "waiting for " + target + ", which cannot be reached: " + connectionErrors.get(target);
-                    held.add(new Held(line.hook(), waiting.event(), reason));
+                    held.add(new Held(line, line.hook(), waiting.event(), reason));
                 }
             } else if (line.isFailing() || usedSlots < SLOTS) {
                 usedSlots += line.isFailing() ? 0 : 1;

@@ -2,6 +2,7 @@ package dev.parley.coordination.hook;
 
 import dev.parley.coordination.event.Event;
 import dev.parley.coordination.event.EventLog;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.RecordHookResult;
 import dev.parley.store.command.Submission;
@@ -11,6 +12,7 @@ import dev.parley.store.data.Texts;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StateView;
+import dev.parley.store.view.Access;
 import dev.parley.store.view.ClusterEvents;
 import dev.parley.store.view.ClusterEvents.ClusterEvent;
 import dev.parley.store.view.ClusterEvents.Field;
@@ -32,8 +34,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Tells hooks of events: of those of the cluster the node that leads does, and has it agreed what was taken, so that the next
  * leader goes on from there; of its own events each node does. At least once: an event is told again until somebody takes it,
- * as long as it is listed. Nothing is queued: what is next is read from the lists of events. Each attempt has
- * a thread of its own.
+ * as long as it is listed or in the hook's backlog. An event that is dropped from both counts as missed. Each attempt has a thread of
+ * its own.
  */
 public final class HookDelivery implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HookDelivery.class);
@@ -101,6 +103,7 @@ public final class HookDelivery implements AutoCloseable {
             return;
         }
         try (StateView state = view.get()) {
+            List<EventLog.Positioned> unlisted = parts.events().takeUnlisted();
             if (withoutHooks.equals(Optional.of(state.position()))) {
                 nodePosition = newest;
                 return;
@@ -113,6 +116,7 @@ public final class HookDelivery implements AutoCloseable {
             withoutHooks = hooks.isEmpty() ? Optional.of(state.position()) : Optional.empty();
             long before = nodePosition;
             deliveries.hooks(Event.Scope.NODE, hooks, hook -> before, now());
+            keep(unlisted, Access.state(state).mode() == Access.Mode.ENFORCE);
             keepOffice();
             deliveries.hooks(
                     Event.Scope.CLUSTER,
@@ -140,39 +144,38 @@ public final class HookDelivery implements AutoCloseable {
         if (ClusterEvents.next(state) - 1 <= line.position()) {
             return;
         }
-        for (ClusterEvent event : ClusterEvents.from(state, line.position() + 1)) {
-            if (line.hook().wants(event)) {
-                line.offer(Event.of(event), event.sequence());
-                return;
-            }
-            line.passed(event.sequence());
+        Optional<ClusterEvent> next = Hooks.nextEvent(state, line.hook(), line.position());
+        line.passed(next.map(ClusterEvent::sequence).orElseGet(() -> ClusterEvents.next(state)) - 1);
+        next.ifPresent(event -> line.offer(Event.of(event), event.sequence()));
+    }
+
+    private void keep(List<EventLog.Positioned> unlisted, boolean keepsBacklog) {
+        for (RetryQueue line : deliveries.all(Event.Scope.NODE)) {
+            unlisted.stream()
+                    .filter(own -> wants(line, own.event()))
+                    .forEach(own -> line.unlisted(new RetryQueue.Waiting(own.event(), own.position()), keepsBacklog));
         }
     }
 
     private void nextOfNode(RetryQueue line) {
-        while (true) {
-            EventLog.Page page = parts.events().after(line.position(), "", 1);
-            if (page.events().isEmpty()) {
-                return;
-            }
-            Event event = page.events().getFirst();
-            if (isToldByNode(event) && line.hook().wants(event.name())) {
-                line.offer(event, page.position());
-                return;
-            }
-            line.passed(page.position());
+        long newest = parts.events().newest();
+        if (line.offerFromBacklog() || newest <= line.position()) {
+            return;
         }
+        Optional<EventLog.Positioned> next = parts.events().nextOwn(line.position(), event -> wants(line, event));
+        line.passed(next.map(own -> own.position() - 1).orElse(newest));
+        next.ifPresent(own -> line.offer(own.event(), own.position()));
     }
 
     /** What is about hooks is not told by hooks: one that fails would be told of that for ever. */
-    private static boolean isToldByNode(Event event) {
-        return event.scope() == Event.Scope.NODE && !event.category().equals(Event.HOOKS);
+    private static boolean wants(RetryQueue line, Event own) {
+        return !own.category().equals(Event.HOOKS) && line.hook().wants(own.name());
     }
 
     private void sendWhatIsDue(StateView state) {
         Deliveries.Step step = deliveries.next(now());
         tell(step.changes());
-        step.held().forEach(held -> recordResult(held.hook(), held.event(), held.reason()));
+        step.held().forEach(held -> recordResult(held.line(), held.hook(), held.event(), held.reason()));
         for (Deliveries.Call call : step.send()) {
             Bytes body = parts.bodies().of(state, call.hook(), call.waiting().event());
             Thread.ofVirtual().name("hook").start(() -> handOver(new Attempt(call, send(call, body))));
@@ -202,7 +205,7 @@ public final class HookDelivery implements AutoCloseable {
     private void finish(Attempt attempt) {
         Deliveries.Call call = attempt.call();
         Hook hook = call.hook();
-        recordResult(hook, call.waiting().event(), attempt.result().error());
+        recordResult(call.line(), hook, call.waiting().event(), attempt.result().error());
         tell(deliveries.finished(call, attempt.result(), now()));
         if (attempt.result() instanceof CallResult.Accepted
                 && call.line().scope() == Event.Scope.CLUSTER
@@ -213,12 +216,17 @@ public final class HookDelivery implements AutoCloseable {
         }
     }
 
-    /** A lost result is not sent again, because the next attempt replaces it. */
-    private void recordResult(Hook hook, Event event, String error) {
-        var command =
-                new RecordHookResult(hook.id(), hook.revision(), event.name(), Texts.shortened(error, ERROR_CHARS_MAX));
+    /** A lost result is not sent again, because the next attempt replaces it. Its count of missed events goes with the next one. */
+    private void recordResult(RetryQueue line, Hook hook, Event event, String error) {
+        int missed = formatLevel >= EntryCodec.LEVEL_OF_SHARES ? line.takeMissed() : 0;
+        var command = new RecordHookResult(
+                hook.id(), hook.revision(), event.name(), Texts.shortened(error, ERROR_CHARS_MAX), missed);
         if (formatLevel >= command.sinceLevel()) {
-            parts.replica().submit(Submission.of(command), TOLD_WITHIN, result -> {});
+            parts.replica().submit(Submission.of(command), TOLD_WITHIN, result -> {
+                if (!(result instanceof Replica.Result.Decided)) {
+                    line.returnMissed(missed);
+                }
+            });
         }
     }
 

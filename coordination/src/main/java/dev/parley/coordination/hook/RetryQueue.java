@@ -3,7 +3,10 @@ package dev.parley.coordination.hook;
 import dev.parley.coordination.event.Event;
 import dev.parley.store.view.Hooks.Hook;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * What one hook is told of one scope, one event after the other: an event is told again until it was taken, and only then the
@@ -14,10 +17,20 @@ final class RetryQueue {
     static final Duration AGAIN_LAST = Duration.ofMinutes(1);
     private static final int DOUBLINGS_MAX = 10;
 
+    /** The events of a node are small, and the hooks share them. All backlogs together refer to 13,000 at most. */
+    static final int BACKLOG_MAX = 100;
+
     /** @param position of the event in its feed */
     record Waiting(Event event, long position) {}
 
     private final Event.Scope scope;
+
+    /** The events of this node that left its list before their turn came. The state machine keeps those of the cluster. */
+    private final Deque<Waiting> backlog = new ArrayDeque<>();
+
+    /** How many events of this node were dropped and not yet reported. Any thread. */
+    private final AtomicInteger missed = new AtomicInteger();
+
     private Hook hook;
     private long position;
     private Optional<Waiting> waiting = Optional.empty();
@@ -69,6 +82,7 @@ final class RetryQueue {
             hook = now;
             waiting =
                     waiting.filter(next -> keepsScope && now.wants(next.event().name()));
+            backlog.removeIf(kept -> !now.wants(kept.event().name()));
             failures = 0;
             showsOutage = false;
             notBeforeNanos = nowNanos;
@@ -78,6 +92,33 @@ final class RetryQueue {
     /** This one is next. */
     void offer(Event event, long at) {
         waiting = Optional.of(new Waiting(event, at));
+    }
+
+    /** An event that the hook wants has left the node's list. */
+    void unlisted(Waiting event, boolean keepsBacklog) {
+        if (event.position() <= position || waiting.equals(Optional.of(event))) {
+            return;
+        }
+        backlog.addLast(event);
+        if (!keepsBacklog || backlog.size() > BACKLOG_MAX) {
+            backlog.removeFirst();
+            missed.incrementAndGet();
+        }
+    }
+
+    /** Makes the oldest event of the backlog the next one, and returns false if there is none. */
+    boolean offerFromBacklog() {
+        waiting = Optional.ofNullable(backlog.pollFirst());
+        return waiting.isPresent();
+    }
+
+    int takeMissed() {
+        return missed.getAndSet(0);
+    }
+
+    /** Takes back a count that did not reach the log. Any thread. */
+    void returnMissed(int events) {
+        missed.addAndGet(events);
     }
 
     /** There is nothing for it up to here. */

@@ -2,11 +2,15 @@ package dev.parley.coordination.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.parley.store.command.RolloutCommand;
+import dev.parley.store.command.Submission;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.rollout.ConfigClient;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -14,6 +18,7 @@ final class RolloutReadersTest {
     private final RolloutReaders readers = new RolloutReaders(replicaThatAcceptsEverything());
     private final List<Consumer<Replica.Result>> unanswered = new ArrayList<>();
     private boolean holdsAnswers;
+    private final Set<Long> noted = new HashSet<>();
     private int commands;
 
     @SuppressWarnings("unchecked")
@@ -21,6 +26,9 @@ final class RolloutReadersTest {
         return (Replica) Proxy.newProxyInstance(
                 Replica.class.getClassLoader(), new Class<?>[] {Replica.class}, (proxy, submit, arguments) -> {
                     commands++;
+                    if (((Submission) arguments[0]).command() instanceof RolloutCommand.NoteReaders note) {
+                        noted.add(note.rollout());
+                    }
                     unanswered.add((Consumer<Replica.Result>) arguments[2]);
                     if (!holdsAnswers) {
                         answerRound();
@@ -62,6 +70,20 @@ final class RolloutReadersTest {
         }
 
         assertEquals(List.of(1, 64, 64, 29), commandsPerRound);
+    }
+
+    @Test
+    void theNamesInOneRolloutDoNotPushOutThoseInAnother() {
+        holdsAnswers = true;
+        read(0, 1);
+        readers.read(2, new ConfigClient("web-1", List.of()), 1);
+        read(1, 30_000);
+
+        while (!unanswered.isEmpty()) {
+            answerRound();
+        }
+
+        assertEquals(Set.of(1L, 2L), noted);
     }
 
     @Test

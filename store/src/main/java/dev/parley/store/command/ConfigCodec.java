@@ -9,6 +9,7 @@ import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.Malformed;
+import dev.parley.store.data.RecordTail;
 import dev.parley.store.rollout.RolloutPlan;
 import java.util.Optional;
 
@@ -64,6 +65,7 @@ final class ConfigCodec {
             case ConfigCommand.ReportConfig report -> {
                 report.scope().writeTo(out.u8(REPORT_CONFIG).text(report.client()));
                 out.i64(report.revision()).flag(report.applied()).text(report.reason());
+                RecordTail.write(out, report);
             }
         }
     }
@@ -84,7 +86,10 @@ final class ConfigCodec {
             case PUT_SCHEMA -> new ConfigCommand.PutSchema(in.key(), in.longBytes(Limits.VALUE_BYTES_MAX), in.i64());
             case DELETE_SCHEMA -> new ConfigCommand.DeleteSchema(in.key());
             case REPORT_CONFIG ->
-                new ConfigCommand.ReportConfig(in.text(), ConfigScope.read(in), in.i64(), in.flag(), in.text());
+                RecordTail.read(
+                        in,
+                        new ConfigCommand.ReportConfig(
+                                in.text(), ConfigScope.read(in), in.i64(), in.flag(), in.text()));
             default -> throw new Malformed("unknown command type " + kind);
         };
     }

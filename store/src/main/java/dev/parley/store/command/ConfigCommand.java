@@ -7,6 +7,8 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Limits;
+import dev.parley.store.data.RecordTail;
+import dev.parley.store.data.Tagged;
 import dev.parley.store.rollout.RolloutPlan;
 import java.util.List;
 import java.util.Optional;
@@ -227,13 +229,32 @@ public sealed interface ConfigCommand extends Command.ClientCommand {
      * @param client a name
      * @param revision that it runs, or refused; not above the newest
      * @param reason of a refusal; may be empty
+     * @param ownLayers see {@link dev.parley.store.view.ConfigAck}
      */
-    record ReportConfig(String client, ConfigScope scope, long revision, boolean applied, String reason)
+    record ReportConfig(
+            String client,
+            ConfigScope scope,
+            long revision,
+            boolean applied,
+            String reason,
+
+            @Tagged(tag = 1, level = EntryCodec.LEVEL_OF_SHARES)
+            List<String> ownLayers)
             implements ConfigCommand {
         public ReportConfig {
             Bounds.name(client);
             Bounds.notNegative("revision", revision);
             Bounds.text("reason", reason);
+            ownLayers = Bounds.list("own layers", ownLayers, Limits.LABELS_MAX);
+        }
+
+        public ReportConfig(String client, ConfigScope scope, long revision, boolean applied, String reason) {
+            this(client, scope, revision, applied, reason, List.of());
+        }
+
+        @Override
+        public int sinceLevel() {
+            return RecordTail.level(this);
         }
     }
 

@@ -1,6 +1,8 @@
 package dev.parley.store.command;
 
 import dev.parley.store.data.Bounds;
+import dev.parley.store.data.RecordTail;
+import dev.parley.store.data.Tagged;
 
 /**
  * Records how a call of a hook ended, so that every node can show the result. Any node may send this command, because each node delivers
@@ -8,18 +10,30 @@ import dev.parley.store.data.Bounds;
  *
  * @param revision of the hook that was called; the result is discarded if the hook has changed since
  * @param error empty if the receiver accepted the event
+ * @param missed how many of its own events the node has dropped for the hook since its last such command
  */
 @StoredAs(153)
-public record RecordHookResult(String id, long revision, String event, String error) implements Command.SystemCommand {
+public record RecordHookResult(
+        String id,
+        long revision,
+        String event,
+        String error,
+        @Tagged(tag = 1, level = EntryCodec.LEVEL_OF_SHARES) int missed)
+        implements Command.SystemCommand {
     public RecordHookResult {
         Bounds.name(id);
         Bounds.notNegative("revision", revision);
         Bounds.text("event", event);
         Bounds.text("error", error);
+        Bounds.notNegative("missed", missed);
+    }
+
+    public RecordHookResult(String id, long revision, String event, String error) {
+        this(id, revision, event, error, 0);
     }
 
     @Override
     public int sinceLevel() {
-        return EntryCodec.LEVEL_OF_TEAMS;
+        return Math.max(EntryCodec.LEVEL_OF_TEAMS, RecordTail.level(this));
     }
 }

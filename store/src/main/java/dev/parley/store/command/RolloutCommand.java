@@ -144,6 +144,7 @@ public sealed interface RolloutCommand extends Command.ClientCommand {
      *
      * @param since the revision that gave the client the value
      * @param age of the cluster's clock when the report arrived, so that a delay on the way to the log cannot make it look fresh
+     * @param ownLayers see {@link dev.parley.store.view.ConfigAck}
      */
     @StoredAs(144)
     record ReportTrial(
@@ -154,7 +155,10 @@ public sealed interface RolloutCommand extends Command.ClientCommand {
             TrialStatus status,
             String reason,
             long age,
-            @Tagged(tag = 1, level = 16) boolean isOrderly)
+            @Tagged(tag = 1, level = 16) boolean isOrderly,
+
+            @Tagged(tag = 2, level = EntryCodec.LEVEL_OF_SHARES)
+            List<String> ownLayers)
             implements RolloutCommand {
         public ReportTrial {
             Bounds.notNegative("rollout", rollout);
@@ -163,11 +167,12 @@ public sealed interface RolloutCommand extends Command.ClientCommand {
             Bounds.name(client);
             Bounds.name(session);
             Bounds.text("reason", reason);
+            ownLayers = Bounds.list("own layers", ownLayers, Limits.LABELS_MAX);
         }
 
         public ReportTrial(
                 long rollout, long since, String client, String session, TrialStatus status, String reason, long age) {
-            this(rollout, since, client, session, status, reason, age, false);
+            this(rollout, since, client, session, status, reason, age, false, List.of());
         }
 
         @Override

@@ -49,7 +49,11 @@ public record WithCensus(Census census, List<String> untried, Command.ClientComm
 
     @Override
     public int sinceLevel() {
-        return Math.max(EntryCodec.LEVEL_OF_TARGETS, census.tailLevel());
+        // Released entries ignore the level of the enclosed command, and would count as damaged if they needed more
+        // now.
+        return command.sinceLevel() >= EntryCodec.LEVEL_OF_SHARES
+                ? command.sinceLevel()
+                : Math.max(EntryCodec.LEVEL_OF_TARGETS, census.tailLevel());
     }
 
     @Override

@@ -51,6 +51,13 @@ public enum CountedLimit {
             Limits.CONFIG_ACKS_MAX,
             0,
             "give instances names that stay the same across restarts"),
+    HOOK_BACKLOG(
+            Scope.CLUSTER,
+            Unit.ITEMS,
+            WhenFull.EVICTS,
+            10_000,
+            0,
+            "fix or delete the failing hooks; parley hook list shows them"),
     LISTED_ROLLOUTS(
             Scope.CLUSTER,
             Unit.ITEMS,
@@ -70,6 +77,21 @@ public enum CountedLimit {
     CHANNEL_DELETIONS(Scope.CLUSTER, 5_000, 250, "start or remove the members that are down"),
     ROOM_DELETIONS(Scope.CLUSTER, 5_000, 250, "start or remove the members that are down"),
     GROUP_MEMBERS(Scope.NODE, 10_000, 0, "let clients join through other nodes"),
+    // The heap sets the first maximum, and the size of a message between nodes the second.
+    ABSENT_INSTANCE_BYTES(
+            Scope.NODE,
+            Unit.BYTES,
+            WhenFull.EVICTS,
+            Integer.MAX_VALUE,
+            0,
+            "give instances names that stay the same across restarts, or give the node more memory"),
+    CONNECTED_INSTANCE_BYTES(
+            Scope.NODE,
+            Unit.BYTES,
+            WhenFull.EVICTS,
+            14 << 20,
+            0,
+            "spread the instances over more nodes, or give them fewer labels"),
     CHAT_CLIENTS(Scope.NODE, 5_000, 0, "spread the clients over more nodes"),
     CONNECTIONS(Scope.NODE, 20_000, 0, "spread the clients over more nodes"),
     // Only the node's heap and its operating system bound these two.

@@ -94,7 +94,7 @@ public final class Limits {
     /** Proposals remembered; the oldest that is decided goes first. */
     public static final int PROPOSALS_KEPT_MAX = 1_000;
 
-    /** Reports of clients about the configuration; the oldest goes first. */
+    /** Reports of clients about the configuration; the oldest of the largest holder goes first. */
     public static final int CONFIG_ACKS_MAX = 10_000;
 
     /** A value with where it came from. */
@@ -146,6 +146,10 @@ public final class Limits {
     public static final int HOOK_PRIORITY_MAX = 1_000;
     public static final int LABELS_MAX = 64;
     public static final int CLUSTER_EVENTS_MAX = 1_000;
+
+    /** The {@linkplain dev.parley.store.view.HookBacklog#weight weight} of one hook's backlog. */
+    public static final int HOOK_BACKLOG_MAX = 2_000;
+
     public static final int MEMBERS_MAX = 1_000;
 
     /** Open writers; one more ends the oldest. */

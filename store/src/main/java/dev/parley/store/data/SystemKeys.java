@@ -58,7 +58,7 @@ import java.util.HexFormat;
  *   proposals                   8 count of proposals remembered
  *   proposals-from              8 id below which no proposal is remembered
  *   config-acks                 8 count of reports of clients about the configuration
- *   config-ack/ revision key    the report made at this revision; no content
+ *   config-ack/ revision key    the report without a holder made at this revision; no content
  *   rollouts                    8 count of roll-outs remembered
  *   rollouts-under-way          8 each: those that have not ended, oldest first
  *   rollout-tally/ id           what its clients said, see {@link Rollouts.Tally}
@@ -87,6 +87,8 @@ import java.util.HexFormat;
  *   event/ sequence             one of them
  *   hooks                       8 count of hooks
  *   hook-told/ id               8 sequence of the event a hook was told last, see {@link Hooks}
+ *   hook-backlog/ id            the events that have left the ring and are kept for a hook, see {@link dev.parley.store.view.HookBacklog}
+ *   hook-missed/ id             how many events a hook has lost, see {@link dev.parley.store.view.Hooks.Missed}
  *   gap/ revision               8 the revision before it that exists, see {@link RevisionGap}
  *   access                      how rights are enforced, and since when they are as they are, see {@link Access}
  *   access/ kind                8 count of users, roles or tokens
@@ -145,6 +147,8 @@ public final class SystemKeys {
     public static final Bytes HOOK_COUNT = Bytes.utf8("hooks");
     public static final Bytes HOOKS_TOLD = Bytes.utf8("hook-told/");
     public static final Bytes HOOK_RESULTS = Bytes.utf8("hook-result/");
+    public static final Bytes HOOK_BACKLOGS = Bytes.utf8("hook-backlog/");
+    public static final Bytes HOOKS_MISSED = Bytes.utf8("hook-missed/");
     public static final Bytes GAPS = Bytes.utf8("gap/");
     public static final Bytes OPEN = Bytes.utf8("open/");
     public static final Bytes ASKS = Bytes.utf8("asks");
@@ -485,6 +489,14 @@ public final class SystemKeys {
 
     public static Bytes hookResult(String id) {
         return named(HOOK_RESULTS, id);
+    }
+
+    public static Bytes hookBacklog(String id) {
+        return named(HOOK_BACKLOGS, id);
+    }
+
+    public static Bytes hookMissed(String id) {
+        return named(HOOKS_MISSED, id);
     }
 
     public static Bytes hookNotified(String id) {

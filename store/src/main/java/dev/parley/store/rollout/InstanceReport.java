@@ -17,7 +17,8 @@ import java.util.List;
  * @param reason matters only for a rejection
  * @param revision of the configuration that the {@code layers} are reported for
  * @param layers the prefixes of the layers that the instance has applied or rejected
- * @param uses see {@link TrialSession}, also for the following components
+ * @param ownLayers see {@link dev.parley.store.view.ConfigAck}
+ * @param uses see {@link TrialSession}, also for {@code parent} and {@code isOrderly}
  */
 public record InstanceReport(
         String client,
@@ -31,7 +32,8 @@ public record InstanceReport(
         List<String> layers,
         @Tagged(tag = 1, level = 16) String uses,
         @Tagged(tag = 2, level = 16) String parent,
-        @Tagged(tag = 3, level = 16) boolean isOrderly) {
+        @Tagged(tag = 3, level = 16) boolean isOrderly,
+        @Tagged(tag = 4, level = 23) List<String> ownLayers) {
     /** @param since the revision that gave the instance the roll-out's value */
     public record Trial(long rollout, long since, TrialStatus status) {
         public Trial {
@@ -51,6 +53,13 @@ public record InstanceReport(
         trials = Bounds.list("trials", trials, CountedLimit.ROLLOUTS.ceiling());
         Bounds.notNegative("revision", revision);
         layers = Bounds.list("layers", layers, Limits.LABELS_MAX);
+        ownLayers = Bounds.list("own layers", ownLayers, Limits.LABELS_MAX);
+    }
+
+    public InstanceReport withOwnLayers(List<String> own) {
+        return new InstanceReport(
+                client, session, target, age, reason, trials, revision, isApplied, layers, uses, parent, isOrderly,
+                own);
     }
 
     public boolean isEmpty() {
@@ -78,7 +87,8 @@ public record InstanceReport(
                 in.list(Limits.LABELS_MAX, in::text),
                 "",
                 "",
-                false);
+                false,
+                List.of());
         return RecordTail.read(in, head);
     }
 }

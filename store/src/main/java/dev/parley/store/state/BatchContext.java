@@ -47,6 +47,7 @@ final class BatchContext {
     private Optional<Access.State> access;
     private Optional<QuotaBook> quotas;
     private final Map<ShareQueue.Kind, ShareAccounts> shares;
+    private Optional<HookBacklogs> hookBacklogs = Optional.empty();
     private final ApplyCache cache;
     private String user = "";
     private String comment = "";
@@ -137,7 +138,24 @@ final class BatchContext {
             fields.add(new ClusterEvents.Field("request_comment", comment));
         }
         var moment = new ClusterEvents.Moment(index, atMillis, revision);
-        ClusterEvents.add(map, moment, name, about, origin, fields.toArray(ClusterEvents.Field[]::new));
+        ClusterEvents.add(map, moment, name, about, origin, fields.toArray(ClusterEvents.Field[]::new))
+                .ifPresent(unlisted -> hookBacklogs()
+                        .ifPresentOrElse(
+                                backlogs -> backlogs.unlisted(unlisted), () -> ClusterEvents.forget(map, unlisted)));
+    }
+
+    /** Empty below the format level that has them. */
+    Optional<HookBacklogs> hookBacklogs() {
+        if (hookBacklogs.isEmpty() && formatLevel() >= EntryCodec.LEVEL_OF_SHARES) {
+            hookBacklogs = Optional.of(new HookBacklogs(this));
+        }
+        return hookBacklogs;
+    }
+
+    /** Stores the backlogs, and reads them and the hooks anew when they are needed again. */
+    void endHookBacklogs() {
+        hookBacklogs.ifPresent(HookBacklogs::end);
+        hookBacklogs = Optional.empty();
     }
 
     /** Read only after a change, because nearly every command must look at them. */
@@ -191,6 +209,11 @@ final class BatchContext {
     /** Whether a full limit takes from its largest holder. Without enforced access control, a client could give any name. */
     boolean hasShares() {
         return formatLevel() >= EntryCodec.LEVEL_OF_SHARES && enforcesRights();
+    }
+
+    /** The user toward whose share the items of the current command count; empty for nobody. */
+    String holder() {
+        return hasShares() ? user : "";
     }
 
     /** Must not be changed below {@link EntryCodec#LEVEL_OF_SHARES}. */
@@ -312,6 +335,7 @@ final class BatchContext {
 
     /** Writes down how far the revision came; once for the whole batch. */
     void end() {
+        endHookBacklogs();
         quotas.ifPresent(QuotaBook::end);
         shares.values().forEach(accounts -> accounts.writeTo(map));
         SystemKeys.putNumber(map, SystemKeys.REVISION, revision);

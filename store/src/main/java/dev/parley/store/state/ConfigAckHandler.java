@@ -2,9 +2,11 @@ package dev.parley.store.state;
 
 import dev.parley.store.command.ConfigCommand;
 import dev.parley.store.command.ConfigScope;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.CountedLimit.Unit;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Limits;
@@ -14,14 +16,16 @@ import dev.parley.store.data.Version.Live;
 import dev.parley.store.data.Version.Tombstone;
 import dev.parley.store.rollout.InstanceReport;
 import dev.parley.store.view.ConfigAck;
+import dev.parley.store.view.ShareQueue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Who runs which revision of the configuration: the last report of each client about each path or prefix. A client that says
- * what it said before changes nothing, so it may repeat itself. There are {@link Limits#CONFIG_ACKS_MAX}; the one that is
- * the longest ago goes for a new one.
+ * what it said before changes nothing, so it may repeat itself. There are {@link Limits#CONFIG_ACKS_MAX}. A new report then evicts
+ * the oldest one of the largest holder. The reports without a holder have an order of their own, as below format level 23, and together
+ * count as one holder.
  */
 final class ConfigAckHandler {
     private ConfigAckHandler() {}
@@ -37,7 +41,8 @@ final class ConfigAckHandler {
                 report.applied(),
                 report.reason(),
                 run.node(),
-                run.atMillis());
+                run.atMillis(),
+                report.ownLayers());
         Optional<Live> former = run.map().liveAt(Keyspace.CONFIG_ACK, keyOf(ack.client(), ack.scope()), run.revision());
         if (!store(run, author, ack, former)) {
             return new Outcome.ConfigReported(former.orElseThrow().modRevision(), false);
@@ -56,7 +61,14 @@ final class ConfigAckHandler {
             ConfigScope scope = ConfigScope.prefix(Bytes.utf8(layer));
             String reason = report.isApplied() ? "" : report.reason();
             var ack = new ConfigAck(
-                    report.client(), scope, report.revision(), report.isApplied(), reason, run.node(), run.atMillis());
+                    report.client(),
+                    scope,
+                    report.revision(),
+                    report.isApplied(),
+                    reason,
+                    run.node(),
+                    run.atMillis(),
+                    reason.isEmpty() ? List.of() : report.ownLayers());
             store(run, author, ack, run.map().liveAt(Keyspace.CONFIG_ACK, keyOf(ack.client(), scope), run.revision()));
         }
     }
@@ -68,32 +80,68 @@ final class ConfigAckHandler {
         }
         Key key = keyOf(ack.client(), ack.scope());
         List<Change> changes = new ArrayList<>(List.of(new Change(Keyspace.CONFIG_ACK, key)));
-        former.ifPresent(live -> run.map().removeCell(SystemKeys.configAck(live.modRevision(), key)));
+        former.ifPresent(live -> dequeue(run, key, live));
+        ConfigAck queued = enqueue(run, key, ack);
         if (former.isEmpty()) {
-            makeRoom(run).ifPresent(forgotten -> changes.add(new Change(Keyspace.CONFIG_ACK, forgotten)));
+            makeRoom(run, queued.holder())
+                    .ifPresent(forgotten -> changes.add(new Change(Keyspace.CONFIG_ACK, forgotten)));
         }
-        run.put(Keyspace.CONFIG_ACK, key, "", ack.encode());
-        run.map().putCell(SystemKeys.configAck(run.nextRevision(), key), Bytes.EMPTY);
+        run.put(Keyspace.CONFIG_ACK, key, "", queued.encode());
         run.commit(author, changes);
         return true;
     }
 
-    /** Counts one more. @return what was forgotten for it */
-    private static Optional<Key> makeRoom(BatchContext run) {
+    /** Returns the report as it is to be stored. */
+    private static ConfigAck enqueue(BatchContext run, Key key, ConfigAck ack) {
+        String holder = run.holder();
+        if (holder.isEmpty()) {
+            run.map().putCell(SystemKeys.configAck(run.nextRevision(), key), Bytes.EMPTY);
+            return ack;
+        }
+        // Reports do not expire, and only their number is limited.
+        return ack.heldBy(holder, run.shareQueue(ShareQueue.Kind.REPORTS).add(holder, 0, 0, key.bytes()));
+    }
+
+    private static void dequeue(BatchContext run, Key key, Live stored) {
+        ConfigAck ack = ConfigAck.of(stored);
+        if (ack.holder().isEmpty()) {
+            run.map().removeCell(SystemKeys.configAck(stored.modRevision(), key));
+        } else {
+            run.shareQueue(ShareQueue.Kind.REPORTS).remove(ack.holder(), ack.place());
+        }
+    }
+
+    /** Counts the report that this holder has just added, and returns the one that was evicted for it. */
+    private static Optional<Key> makeRoom(BatchContext run, String holder) {
         long count = SystemKeys.number(run.map(), SystemKeys.CONFIG_ACK_COUNT, 0);
         if (count < Limits.CONFIG_ACKS_MAX) {
             SystemKeys.putNumber(run.map(), SystemKeys.CONFIG_ACK_COUNT, count + 1);
             return Optional.empty();
         }
+        Key forgotten = evictFromUser(run, count + 1, holder).orElseGet(() -> evictWithoutHolder(run));
+        run.map().put(Keyspace.CONFIG_ACK, forgotten, new Tombstone(run.nextRevision()));
+        return Optional.of(forgotten);
+    }
+
+    /** Empty if the reports without a holder outnumber those of every user. */
+    private static Optional<Key> evictFromUser(BatchContext run, long total, String spared) {
+        if (run.formatLevel() < EntryCodec.LEVEL_OF_SHARES) {
+            return Optional.empty();
+        }
+        ShareQueue queue = run.shareQueue(ShareQueue.Kind.REPORTS);
+        return total - queue.total(Unit.ITEMS) > queue.largestHolding(Unit.ITEMS)
+                ? Optional.empty()
+                : queue.evict(Unit.ITEMS, spared).map(item -> new Key(item.reference()));
+    }
+
+    private static Key evictWithoutHolder(BatchContext run) {
         List<Bytes> oldest = new ArrayList<>(1);
         run.map().cells(SystemKeys.CONFIG_ACKS, (name, content) -> {
             oldest.add(name);
             return false;
         });
-        Key forgotten = SystemKeys.keyOfConfigAck(oldest.getFirst());
         run.map().removeCell(oldest.getFirst());
-        run.map().put(Keyspace.CONFIG_ACK, forgotten, new Tombstone(run.nextRevision()));
-        return Optional.of(forgotten);
+        return SystemKeys.keyOfConfigAck(oldest.getFirst());
     }
 
     /** A path may be as long as a key, so it stands here as its hash. */

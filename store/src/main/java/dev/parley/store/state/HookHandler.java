@@ -2,6 +2,7 @@ package dev.parley.store.state;
 
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.command.Command.Precondition;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.HookCommand;
 import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.Outcome;
@@ -43,6 +44,10 @@ final class HookHandler {
         if (changed.isPresent()) {
             return changed.get();
         }
+        run.endHookBacklogs();
+        if (!isNew && run.formatLevel() >= EntryCodec.LEVEL_OF_SHARES) {
+            skipUnwanted(run, Hooks.find(run.map(), put.id(), run.revision()).orElseThrow());
+        }
         run.put(Keyspace.HOOK, key, "", Hooks.encode(put));
         if (isNew) {
             SystemKeys.putNumber(run.map(), SystemKeys.HOOK_COUNT, count + 1);
@@ -54,7 +59,25 @@ final class HookHandler {
             run.own(AccessKind.HOOK, put.id());
         }
         run.commit(author, List.of(new Change(Keyspace.HOOK, key)));
+        if (!isNew && !put.isReseal()) {
+            Hook saved = Hooks.find(run.map(), put.id(), run.revision()).orElseThrow();
+            run.hookBacklogs().ifPresent(backlogs -> backlogs.reset(put.id(), saved::wants));
+        }
         return new Outcome.HookStored(run.revision(), isNew);
+    }
+
+    /**
+     * The leader passes over the events that a hook does not want, but records only deliveries. Without this step, a hook that is changed
+     * to want those events would be said to miss them.
+     */
+    private static void skipUnwanted(BatchContext run, Hook hook) {
+        long notified = Hooks.notified(run.map(), hook.id());
+        long pending = Hooks.nextEvent(run.map(), hook, notified)
+                .map(ClusterEvents.ClusterEvent::sequence)
+                .orElseGet(() -> ClusterEvents.next(run.map()));
+        if (pending - 1 > notified) {
+            SystemKeys.putNumber(run.map(), SystemKeys.hookNotified(hook.id()), pending - 1);
+        }
     }
 
     /** 0 when there is none. */
@@ -73,6 +96,8 @@ final class HookHandler {
         if (former == 0) {
             return new Outcome.HookUnknown(delete.id());
         }
+        run.hookBacklogs().ifPresent(backlogs -> backlogs.reset(delete.id(), event -> false));
+        run.endHookBacklogs();
         run.map().put(Keyspace.HOOK, key, new Version.Tombstone(run.nextRevision()));
         run.map().removeCell(SystemKeys.hookNotified(delete.id()));
         forgetResult(run, delete.id());
@@ -91,6 +116,7 @@ final class HookHandler {
             return new Outcome.Superseded("hook " + notified.id() + " was told of it, or is another one now");
         }
         SystemKeys.putNumber(run.map(), SystemKeys.hookNotified(notified.id()), notified.sequence());
+        run.hookBacklogs().ifPresent(backlogs -> backlogs.delivered(notified.id(), notified.sequence()));
         return new Outcome.Acknowledged();
     }
 
@@ -101,6 +127,9 @@ final class HookHandler {
         }
         var result = new Hooks.LastResult(run.atMillis(), run.node(), command.event(), command.error());
         run.map().putCell(SystemKeys.hookResult(command.id()), result.encode());
+        if (command.missed() > 0) {
+            run.hookBacklogs().ifPresent(backlogs -> backlogs.missedNodeEvents(command.id(), command.missed()));
+        }
         return new Outcome.Acknowledged();
     }
 

@@ -70,6 +70,8 @@ public final class RestoreCleanup {
             SystemKeys.EVENTS,
             SystemKeys.LOGINS,
             SystemKeys.HOOK_RESULTS,
+            SystemKeys.HOOK_BACKLOGS,
+            SystemKeys.HOOKS_MISSED,
             SystemKeys.HOOKS_TOLD);
 
     private RestoreCleanup() {}

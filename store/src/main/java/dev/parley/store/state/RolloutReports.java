@@ -13,6 +13,7 @@ import dev.parley.store.view.ConfigAck;
 import dev.parley.store.view.Rollout;
 import dev.parley.store.view.Rollout.Begun;
 import dev.parley.store.view.Rollout.State;
+import dev.parley.store.view.RolloutPart;
 import dev.parley.store.view.Rollouts;
 import dev.parley.store.view.Rollouts.Reader;
 import dev.parley.store.view.Rollouts.Said;
@@ -89,14 +90,18 @@ final class RolloutReports {
     static void count(BatchContext run, Rollout rollout, String client, long since) {
         List<ConfigAck> acks = acksOf(run, rollout, client, since);
         Reader known = Rollouts.reader(run.map(), rollout.id(), client).orElse(new Reader(client, since, Said.NOTHING));
-        Optional<String> rejection = acks.stream()
+        Optional<ConfigAck> rejection = acks.stream()
                 .filter(ack -> !ack.applied() && !isSpared(run, rollout, known, ack))
-                .findFirst()
-                .map(ConfigAck::reason);
+                .findFirst();
         if (known.sessions().isEmpty() || rejection.isPresent()) {
             Reader reader =
                     known.sessions().isEmpty() ? known.saying(acks.isEmpty() ? Said.NOTHING : Said.APPLIED) : known;
-            put(run, rollout, rejection.map(reader::asRejected).orElse(reader));
+            put(
+                    run,
+                    rollout,
+                    rejection
+                            .map(ack -> reader.asRejected(ack.reason(), ack.ownLayers()))
+                            .orElse(reader));
         }
     }
 
@@ -116,6 +121,9 @@ final class RolloutReports {
         Tally tally = Rollouts.putReader(run.map(), rollout.id(), reader);
         if (rejects && rollout.plan().rejected().isReachedBy(tally.rejected(), tally.readers() - tally.left())) {
             String reason = reader.name() + " rejected it" + (reader.reason().isEmpty() ? "" : ": " + reader.reason());
+            if (!reader.ownLayers().isEmpty()) {
+                RolloutPart.QUOTED_LAYERS.write(run.map(), rollout.id(), out -> out.texts(reader.ownLayers()));
+            }
             RolloutHandler.takeBack(run, rollout, State.STOPPED, reason);
         }
     }

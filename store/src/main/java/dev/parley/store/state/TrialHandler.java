@@ -120,7 +120,8 @@ final class TrialHandler {
                     trial.status(),
                     report.reason(),
                     report.age(),
-                    report.isOrderly());
+                    report.isOrderly(),
+                    report.ownLayers());
             report(run, own, new Source(report.target(), report.uses(), report.parent()));
         }
         return new Outcome.Acknowledged();
@@ -161,7 +162,7 @@ final class TrialHandler {
                 run,
                 rollout.get(),
                 report.status() == TrialStatus.REJECTED
-                        ? reader.asRejected(report.reason())
+                        ? reader.asRejected(report.reason(), report.ownLayers())
                         : describe(
                                 withFirstHealthyAges(run, reader), former.session(report.session()), report, source));
         if (report.status() == TrialStatus.NEEDS_RESTART) {
@@ -260,7 +261,7 @@ final class TrialHandler {
                         .isPresent())
                 .toList();
         if (dead.stream().anyMatch(session -> session.heardAge() >= timing.outageAge())) {
-            RolloutReports.put(run, rollout, reader.asRejected("it ended unexpectedly and was restarted"));
+            RolloutReports.put(run, rollout, reader.asRejected("it ended unexpectedly and was restarted", List.of()));
         } else if (!dead.isEmpty()) {
             // During an outage, an orderly stop looks like a crash. Repeating the stage shows which of them it was.
             List<TrialSession> others = reader.sessions().stream()

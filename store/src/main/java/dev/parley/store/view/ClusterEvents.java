@@ -11,10 +11,11 @@ import dev.parley.store.data.SystemKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * What happened to the cluster as a whole, in the one order of the log, read from any view. The newest {@link
- * Limits#CLUSTER_EVENTS_MAX} are kept. An event makes no revision.
+ * Limits#CLUSTER_EVENTS_MAX} are listed, and a {@link HookBacklog} can keep older ones. An event makes no revision.
  */
 public final class ClusterEvents {
     private ClusterEvents() {}
@@ -74,7 +75,12 @@ public final class ClusterEvents {
         return Ring.in(view).next();
     }
 
-    private static Optional<ClusterEvent> find(MapView view, long sequence) {
+    /** The sequence of the oldest event that is listed. */
+    public static long first(MapView view) {
+        return Ring.in(view).first();
+    }
+
+    public static Optional<ClusterEvent> find(MapView view, long sequence) {
         return view.cell(SystemKeys.event(sequence)).map(content -> decode(sequence, content));
     }
 
@@ -96,7 +102,8 @@ public final class ClusterEvents {
         }
     }
 
-    public static void add(
+    /** Returns the sequence of the event that has left the list. The caller must keep or {@link #forget} that event. */
+    public static OptionalLong add(
             StateMap map, Moment at, String name, String node, LivenessCommand.Origin origin, Field... data) {
         Ring ring = Ring.in(map);
         long stamp = Math.max(ring.stamp(), origin.stamp()) + 1;
@@ -111,12 +118,17 @@ public final class ClusterEvents {
                 origin.correlation(),
                 List.of(data));
         map.putCell(SystemKeys.event(event.sequence()), encode(event));
-        long first = ring.first();
-        if (event.sequence() - first >= Limits.CLUSTER_EVENTS_MAX) {
-            map.removeCell(SystemKeys.event(first));
-            first++;
-        }
-        new Ring(first, event.sequence() + 1, stamp).writeTo(map);
+        boolean isFull = event.sequence() - ring.first() >= Limits.CLUSTER_EVENTS_MAX;
+        new Ring(ring.first() + (isFull ? 1 : 0), event.sequence() + 1, stamp).writeTo(map);
+        return isFull ? OptionalLong.of(ring.first()) : OptionalLong.empty();
+    }
+
+    public static void forget(StateMap map, long sequence) {
+        map.removeCell(SystemKeys.event(sequence));
+    }
+
+    static int storedBytes(ClusterEvent event) {
+        return encode(event).size();
     }
 
     private static Bytes encode(ClusterEvent event) {

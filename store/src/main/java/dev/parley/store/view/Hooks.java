@@ -14,11 +14,13 @@ import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.MapView;
+import dev.parley.store.data.StateMap;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.data.Version;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 
 /** Who is told of events by HTTP, read from any view. */
 public final class Hooks {
@@ -83,6 +85,67 @@ public final class Hooks {
                     .text(error)
                     .toBytes();
         }
+    }
+
+    /**
+     * The events that were dropped before a hook received them, since the hook was last saved.
+     *
+     * @param atMillis agreed time of the latest loss
+     * @param firstSequence of the cluster events among them; 0, as is {@code lastSequence}, if all were events of nodes
+     */
+    public record Missed(long count, long atMillis, long firstSequence, long lastSequence) {
+        public static final Missed NONE = new Missed(0, 0, 0, 0);
+
+        public Missed plusClusterEvent(long sequence, long nowMillis) {
+            long first = firstSequence == 0 ? sequence : Math.min(firstSequence, sequence);
+            return new Missed(count + 1, nowMillis, first, Math.max(lastSequence, sequence));
+        }
+
+        public Missed plusNodeEvents(long events, long nowMillis) {
+            return new Missed(count + events, nowMillis, firstSequence, lastSequence);
+        }
+
+        /** The leader has the event that it is delivering in memory, so that event can arrive after it was counted. */
+        public Missed afterLateDelivery(long sequence) {
+            boolean wasCounted = count > 0 && firstSequence <= sequence && sequence <= lastSequence;
+            return wasCounted ? new Missed(count - 1, atMillis, firstSequence, lastSequence) : this;
+        }
+
+        public void store(StateMap map, String id) {
+            if (count > 0) {
+                map.putCell(
+                        SystemKeys.hookMissed(id),
+                        new BinaryWriter(32)
+                                .i64(count)
+                                .i64(atMillis)
+                                .i64(firstSequence)
+                                .i64(lastSequence)
+                                .toBytes());
+            } else if (map.cell(SystemKeys.hookMissed(id)).isPresent()) {
+                map.removeCell(SystemKeys.hookMissed(id));
+            }
+        }
+    }
+
+    public static Missed missed(MapView view, String id) {
+        return view.cell(SystemKeys.hookMissed(id))
+                .map(BinaryReader::new)
+                .map(in -> new Missed(in.i64(), in.i64(), in.i64(), in.i64()))
+                .orElse(Missed.NONE);
+    }
+
+    /** The oldest cluster event after the given sequence that the hook wants, from its backlog or from the cluster's list. */
+    public static Optional<ClusterEvents.ClusterEvent> nextEvent(MapView view, Hook hook, long after) {
+        long first = ClusterEvents.first(view);
+        List<HookBacklog.Entry> backlog =
+                after + 1 < first ? HookBacklog.of(view, hook.id()).entries() : List.of();
+        return LongStream.concat(
+                        backlog.stream().mapToLong(HookBacklog.Entry::sequence).filter(sequence -> sequence > after),
+                        LongStream.range(Math.max(after + 1, first), ClusterEvents.next(view)))
+                .boxed()
+                .flatMap(sequence -> ClusterEvents.find(view, sequence).stream())
+                .filter(hook::wants)
+                .findFirst();
     }
 
     /** Empty if the hook has not been called since it was saved. */

@@ -40,6 +40,10 @@ public record LimitCheck(MapView view, long revision) {
                     case MEMBERS -> Members.all(view).size();
                     case REMEMBERED_RESPONSES, REMEMBERED_RESPONSE_BYTES -> RememberedAnswers.used(view, limit.unit());
                     case REPORTS -> SystemKeys.number(view, SystemKeys.CONFIG_ACK_COUNT, 0);
+                    case HOOK_BACKLOG ->
+                        HookBacklog.holdings(view, revision).stream()
+                                .mapToLong(Holding::amount)
+                                .sum();
                     case LISTED_ROLLOUTS -> SystemKeys.number(view, SystemKeys.ROLLOUT_COUNT, 0);
                     case KEPT_REVIEWS -> Reviews.all(view, revision).size();
                     default -> -1;

@@ -28,6 +28,7 @@ record LimitHolders(MapView view, long revision) {
                 tally(Rollouts.underWay(view).stream()
                         .flatMap(id -> Rollouts.find(view, id).stream())
                         .map(Rollout::author));
+            case HOOK_BACKLOG -> HookBacklog.holdings(view, revision);
             case LISTED_ROLLOUTS -> tally(authorsOfRollouts());
             case OPEN_REVIEWS -> tally(Reviews.open(view, revision).stream().map(Review::author));
             case KEPT_REVIEWS -> tally(Reviews.all(view, revision).stream().map(Review::author));

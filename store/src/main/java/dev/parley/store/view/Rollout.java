@@ -188,8 +188,8 @@ public record Rollout(
                 id, paths, plan, node, user, comment, begun, state, due, reason, changedMillis, revision, clearance);
     }
 
-    public Rollout withoutReason() {
-        return in(state, due, "", changedMillis, revision);
+    public Rollout withReason(String why) {
+        return in(state, due, why, changedMillis, revision);
     }
 
     public Bytes encode() {

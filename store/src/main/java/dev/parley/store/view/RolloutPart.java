@@ -34,7 +34,9 @@ public enum RolloutPart {
     /** How much longer the health query must pass. */
     HEALTH,
     /** Under the id of a review: the state in which its roll-out ended, once the roll-out itself has been forgotten. */
-    END;
+    END,
+    /** See {@link Rollouts#quotedLayers}. */
+    QUOTED_LAYERS;
 
     public Optional<BinaryReader> read(MapView view, long id) {
         return view.cell(SystemKeys.rolloutPart(id, name())).map(BinaryReader::new);

@@ -1,5 +1,6 @@
 package dev.parley.store.view;
 
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.ProtectedScope;
 import dev.parley.store.command.RolloutCommand;
 import dev.parley.store.data.BinaryReader;
@@ -11,8 +12,10 @@ import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.MapView;
+import dev.parley.store.data.RecordTail;
 import dev.parley.store.data.StateMap;
 import dev.parley.store.data.SystemKeys;
+import dev.parley.store.data.Tagged;
 import dev.parley.store.rollout.Census;
 import dev.parley.store.rollout.PathTrail;
 import dev.parley.store.rollout.Pick;
@@ -111,6 +114,14 @@ public final class Rollouts {
                 .orElse(List.of());
     }
 
+    /** The {@linkplain ConfigAck#ownLayers own layers} of the client whose reason the reason of a stopped roll-out quotes. */
+    public static List<String> quotedLayers(MapView view, long rollout) {
+        return RolloutPart.QUOTED_LAYERS
+                .read(view, rollout)
+                .map(in -> in.list(Limits.LABELS_MAX, in::text))
+                .orElse(List.of());
+    }
+
     // -- its clients ----------------------------------------------------------------------------------------------
 
     /** What a client says of the new value. */
@@ -131,16 +142,25 @@ public final class Rollouts {
      * @param sessions oldest first; empty for a client that reports only once
      * @param reason why a client with sessions rejected the value
      * @param targets the names of the targets whose layers the client has read without a session
+     * @param ownLayers those of the report that gave the reason, see {@link ConfigAck}
      */
     public record Reader(
-            String name, long since, Said said, List<TrialSession> sessions, String reason, List<String> targets) {
+            String name,
+            long since,
+            Said said,
+            List<TrialSession> sessions,
+            String reason,
+            List<String> targets,
+
+            @Tagged(tag = 1, level = EntryCodec.LEVEL_OF_SHARES)
+            List<String> ownLayers) {
         public Reader {
             targets = List.copyOf(targets);
             sessions = List.copyOf(sessions);
         }
 
         public Reader(String name, long since, Said said) {
-            this(name, since, said, List.of(), "", List.of());
+            this(name, since, said, List.of(), "", List.of(), List.of());
         }
 
         public Reader withTarget(String target) {
@@ -153,12 +173,13 @@ public final class Rollouts {
                     said,
                     sessions,
                     reason,
-                    Stream.concat(targets.stream(), Stream.of(target)).toList());
+                    Stream.concat(targets.stream(), Stream.of(target)).toList(),
+                    ownLayers);
         }
 
         /** For a client that reports only once. */
         public Reader saying(Said report) {
-            return new Reader(name, since, report, List.of(), "", targets);
+            return new Reader(name, since, report, List.of(), "", targets, List.of());
         }
 
         public Optional<TrialSession> session(String id) {
@@ -172,15 +193,22 @@ public final class Rollouts {
 
         /** A rejection is final, so that a restart cannot erase it. */
         public Reader withSessions(List<TrialSession> changed) {
-            return new Reader(name, since, said == Said.REJECTED ? said : summarize(changed), changed, reason, targets);
+            return new Reader(
+                    name,
+                    since,
+                    said == Said.REJECTED ? said : summarize(changed),
+                    changed,
+                    reason,
+                    targets,
+                    ownLayers);
         }
 
         public Reader mapSessions(UnaryOperator<TrialSession> change) {
             return withSessions(sessions.stream().map(change).toList());
         }
 
-        public Reader asRejected(String why) {
-            return new Reader(name, since, Said.REJECTED, sessions, why, targets);
+        public Reader asRejected(String why, List<String> layers) {
+            return new Reader(name, since, Said.REJECTED, sessions, why, targets, layers);
         }
 
         private static Said summarize(List<TrialSession> sessions) {
@@ -200,9 +228,9 @@ public final class Rollouts {
                 out.i32(sessions.size());
                 sessions.forEach(session -> session.writeTo(out));
                 out.text(reason);
-            }
-            if (!targets.isEmpty()) {
-                out.texts(targets);
+                if (!targets.isEmpty() || !ownLayers.isEmpty()) {
+                    RecordTail.write(out.texts(targets), this);
+                }
             }
             return out.toBytes();
         }
@@ -316,13 +344,16 @@ public final class Rollouts {
         Said said = Said.values()[in.u8()];
         return in.isAtEnd()
                 ? new Reader(client, since, said)
-                : new Reader(
-                        client,
-                        since,
-                        said,
-                        in.list(Limits.TRIAL_SESSIONS_MAX, () -> TrialSession.read(in)),
-                        in.text(),
-                        in.isAtEnd() ? List.of() : in.list(Limits.TRIAL_SESSIONS_MAX, in::text));
+                : RecordTail.read(
+                        in,
+                        new Reader(
+                                client,
+                                since,
+                                said,
+                                in.list(Limits.TRIAL_SESSIONS_MAX, () -> TrialSession.read(in)),
+                                in.text(),
+                                in.isAtEnd() ? List.of() : in.list(Limits.TRIAL_SESSIONS_MAX, in::text),
+                                List.of()));
     }
 
     /** Visits the clients by their names until the visitor says false. */

@@ -7,6 +7,7 @@ import dev.parley.store.data.CountedLimit.Unit;
 import dev.parley.store.data.StateMap;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.view.ShareAccounts.Account;
+import java.util.Iterator;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -79,6 +80,12 @@ public final class ShareQueue {
 
     public long total(Unit unit) {
         return accounts.total(unit);
+    }
+
+    /** How much the largest holder has. */
+    public long largestHolding(Unit unit) {
+        Iterator<Account> ranking = accounts.largestFirst(unit).iterator();
+        return ranking.hasNext() ? ranking.next().amount(unit) : 0;
     }
 
     /**

@@ -1,22 +1,41 @@
 package dev.parley.store.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import dev.parley.store.command.AccessCommand;
 import dev.parley.store.command.ConfigCommand;
 import dev.parley.store.command.ConfigScope;
+import dev.parley.store.command.EntryCodec;
+import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.CountedLimit;
+import dev.parley.store.data.Holding;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Limits;
+import dev.parley.store.data.RecordTail;
 import dev.parley.store.data.RevisionRecord;
 import dev.parley.store.data.SystemKeys;
+import dev.parley.store.view.Access;
 import dev.parley.store.view.ConfigAck;
+import dev.parley.store.view.LimitCheck;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class ConfigAckHandlerTest {
@@ -71,6 +90,69 @@ final class ConfigAckHandlerTest {
         assertEquals(1, script.revision());
         assertEquals(2, reported("c", 1));
         assertEquals(2, script.revision());
+    }
+
+    private void upgradeAndEnforce(int level, String... users) {
+        script.run(new LeaderCommand.RaiseFormatLevel(script.leadUpgraded(), level));
+        for (String user : users) {
+            script.run(new AccessCommand.PutUser(user, List.of(Access.ROOT), ""));
+        }
+        script.run(Submission.of(new AccessCommand.SetMode(Access.Mode.ENFORCE.ordinal()))
+                .by(Submission.OPERATOR));
+    }
+
+    private void reportAs(String user, String client, long revision) {
+        var report = new ConfigCommand.ReportConfig(client, APP, revision, true, "");
+        assertInstanceOf(
+                Outcome.ConfigReported.class, script.run(Submission.of(report).by(user)));
+    }
+
+    private Set<String> clients() {
+        return acks().stream().map(ConfigAck::client).collect(Collectors.toSet());
+    }
+
+    @Test
+    void aNewReportEvictsTheOldestOfTheLargestHolder() {
+        Map<String, SequencedSet<String>> expected = new TreeMap<>();
+        for (int i = 0; i < 4_000; i++) {
+            reported("old-" + i, 0);
+            expected.computeIfAbsent("", absent -> new LinkedHashSet<>()).add("old-" + i);
+        }
+        upgradeAndEnforce(EntryCodec.LEVEL_OF_SHARES, "billing", "orders", "search");
+        var random = new SplittableRandom(7);
+        for (int step = 0; step < 20_000; step++) {
+            String user = step % 200 == 0 ? "billing" : random.nextInt(3) == 0 ? "search" : "orders";
+            // Some reports replace an earlier one, which may be another holder's.
+            String client = random.nextInt(10) == 0 ? "old-" + random.nextInt(500) : user + "-" + step;
+            reportAs(user, client, script.revision());
+            expected.values().forEach(own -> own.remove(client));
+            expected.computeIfAbsent(user, absent -> new LinkedHashSet<>()).add(client);
+            if (expected.values().stream().mapToInt(Set::size).sum() > Limits.CONFIG_ACKS_MAX) {
+                Stream.of("billing", "orders", "search", "")
+                        .map(expected::get)
+                        .max(Comparator.comparingInt(Set::size))
+                        .orElseThrow()
+                        .removeFirst();
+            }
+        }
+
+        assertEquals(expected.values().stream().flatMap(Set::stream).collect(Collectors.toSet()), clients());
+        assertEquals(expected.get("").size(), orderCells());
+        assertEquals(
+                new Holding("billing", expected.get("billing").size()),
+                new LimitCheck(script.map, script.revision())
+                        .largestHolders(CountedLimit.REPORTS, 3)
+                        .getLast());
+    }
+
+    @Test
+    void belowTheLevelOfSharesTheOldestReportIsEvicted() {
+        upgradeAndEnforce(EntryCodec.LEVEL_OF_SHARES - 1, "billing", "orders");
+        reportAs("billing", "billing-1", 0);
+        IntStream.range(0, Limits.CONFIG_ACKS_MAX).forEach(i -> reportAs("orders", "orders-" + i, 0));
+
+        assertFalse(clients().contains("billing-1"));
+        assertEquals(Set.of(1), acks().stream().map(RecordTail::level).collect(Collectors.toSet()));
     }
 
     @Test

@@ -76,6 +76,7 @@ final class StoredRecordsTest {
             view.Access.encode view.Access.putState view.Access$Family.keyOf view.ClusterEvents.encode view.ClusterEvents$Ring.writeTo
             view.ConfigAck.encode view.ConfigEntry.encode view.ConfigProposal.encode view.ConfigProposal.keyOf
             view.ConfigProposals.putPending view.ConfigProposals.putVotes view.Hooks.encode view.Hooks$LastResult.encode
+            view.HookBacklog.store view.Hooks$Missed.store
             view.JobStatus.encode view.Leadership.put view.Leases.grant view.Leases.put view.Ledgers$Head.append view.Ledgers$Head.writeTo
             view.LimitCheck.creatorCell view.LiveMembers.put view.Locks.addClaim view.Locks.put view.Locks.putGrant view.LogWriters.put
             view.Members.put view.Processes.encode view.Processes.keyOf view.Processes.recordKey
@@ -101,6 +102,7 @@ final class StoredRecordsTest {
             // A cell with one flag, one name of a constant, or one part of the samples
             "state.ComputedChangeHandler",
             "state.ReviewHandler",
+            "state.RolloutReports",
             "state.TrialHandler",
             // A file that users download, and no stored record
             "backup.LedgerSnapshot",

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
@@ -45,6 +46,7 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -221,6 +223,32 @@ final class EventPublisherTest {
         hook("own", "draining");
         run(new RecordHookResult("own", 1, "degraded", "a late result of the former hook"));
         assertEquals(Optional.empty(), lastError());
+    }
+
+    @Test
+    void aHookKeepsABacklogOfItsNodesEventsAndShowsHowManyItHasMissed() {
+        node.useNewestFormat();
+        String ann = administrator("ann");
+        send(ann, "PUT /v1/access {'mode':'enforce'}");
+        await().atMost(PATIENCE).until(() -> server.get("/v1/status").status() == 401);
+        String url = "http://127.0.0.1:" + target.getAddress().getPort();
+        send(ann, "PUT /v1/hooks/own {'event':'degraded','url':'" + url + "/'}");
+        refusals.set(Integer.MAX_VALUE);
+        try (EventPublisher telling = telling("127.0.0.1")) {
+            events.add(Event.SYSTEM, "degraded", "");
+            await().atMost(PATIENCE).until(this::lastError, Optional.of("HTTP 500")::equals);
+            IntStream.range(0, 103).forEach(i -> events.add(Event.SYSTEM, "degraded", ""));
+            IntStream.range(0, 2_500).forEach(i -> events.add(Event.SYSTEM, "draining", ""));
+            await().atMost(PATIENCE)
+                    .until(() -> send(ann, "GET /v1/hooks/own")
+                                    .json()
+                                    .path("missed_events")
+                                    .asInt()
+                            == 3);
+            refusals.set(0);
+            await().atMost(PATIENCE).until(() -> received.size() == 101);
+        }
+        assertTrue(send(ann, "GET /metrics").body().contains("parley_hooks_missed_events 3.0"));
     }
 
     @Test

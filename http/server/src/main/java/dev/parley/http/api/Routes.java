@@ -119,6 +119,7 @@ import dev.parley.http.api.watch.WatchesResource;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.store.data.CountedLimit;
+import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.replica.Replica;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -162,7 +163,7 @@ public final class Routes implements Protocol {
                 new PeerReads(peers, nanos, node.internal().secret())::hasApplied,
                 config.node(),
                 new ConfigNotifier(gossip.channels()));
-        var instances = new InstanceRegistry(config.node(), nanos);
+        var instances = new InstanceRegistry(config.node(), nanos, access::enforces);
         var directory = new FleetDirectory(instances, peers, node.internal(), nanos);
         var reviewEffects = new ReviewEffects(directory, nanos);
         var configChanges = new ConfigChanges(
@@ -195,6 +196,7 @@ public final class Routes implements Protocol {
                 new CredentialSealer(config.sealingKeys(), node.environment().secrets());
         var chat = new ChatService(gossip.chat(), gossip.groups(), nanos, stopping);
         trackLimits(meters.limits(), gossip, chat);
+        trackLimits(meters.limits(), instances);
         resources = List.of(
                 new KeyResource(longPoll),
                 new KeyListResource(new RangeDelete()),
@@ -296,6 +298,16 @@ public final class Routes implements Protocol {
                 new ChatPage(),
                 new ConsoleResource(),
                 new StatusResource(config, node.facts(), stopping, board, members.chat()));
+    }
+
+    private static void trackLimits(LimitMeters limits, InstanceRegistry instances) {
+        limits.track(CountedLimit.CONNECTED_INSTANCE_BYTES, instances.connectedBytes()::total)
+                .heldBy(instances.connectedBytes()::largestUsers);
+        limits.track(
+                        CountedLimit.ABSENT_INSTANCE_BYTES,
+                        () -> instances.absentBytes().total(),
+                        MemoryBudget.ABSENT_INSTANCES::bytes)
+                .heldBy(() -> instances.absentBytes().largestUsers());
     }
 
     private static void trackLimits(LimitMeters limits, GossipServices gossip, ChatService chat) {

@@ -79,7 +79,8 @@ public record InstancePoll(
                                     status,
                                     reason,
                                     age,
-                                    isOrderly)))
+                                    isOrderly,
+                                    List.of())))
                     .ifPresent(status -> trials.add(new InstanceReport.Trial(trial.rollout(), trial.since(), status)));
         }
         int mask = layersToReport();
@@ -103,7 +104,8 @@ public record InstancePoll(
                 layers,
                 hasTail ? instance.scope().part() : "",
                 hasTail ? parent : "",
-                hasTail && isOrderly);
+                hasTail && isOrderly,
+                List.of());
     }
 
     /** Whether the instance has no values yet, so that its program will start with those of the response. */

@@ -4,6 +4,7 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,9 +40,14 @@ public record Sighting(
     /**
      * @param reason for a rejection, or for the lack of a verdict
      * @param revision at which the node last compared the instance's version with the configuration
+     * @param ownLayers whose values the reason can quote; a node of version 1.4 or earlier sends none
      */
-    public record Report(Standing standing, String reason, long revision) {
-        public static final Report NONE = new Report(Standing.UNREPORTED, "", 0);
+    public record Report(Standing standing, String reason, long revision, List<String> ownLayers) {
+        public static final Report NONE = new Report(Standing.UNREPORTED, "", 0, List.of());
+
+        public Report {
+            ownLayers = Objects.requireNonNullElse(ownLayers, List.of());
+        }
     }
 
     /**

@@ -132,9 +132,10 @@ public final class TargetSurvey {
         if (found.size() > Limits.TARGETS_MAX) {
             found.sort(Comparator.comparing(each -> each.capable().isEmpty()));
         }
+        boolean knowsFleet = fleet.isCompleteFor(view, revision, changes);
         String initialFleet = former.initialFleet();
         if (!stages.isEmpty() && TargetParts.areSupported(view)) {
-            if (initialFleet.isEmpty() && fleet.isComplete()) {
+            if (initialFleet.isEmpty() && knowsFleet) {
                 initialFleet = InitialFleet.encode(found.stream()
                         .flatMap(each -> each.capable().stream().map(sighting -> key(each, sighting.name())))
                         .toList());
@@ -147,8 +148,7 @@ public final class TargetSurvey {
                 .limit(Limits.TARGETS_MAX)
                 .map(each -> group(each, stages, CANDIDATES_MAX / Math.max(1, live), hasValue, initial))
                 .toList();
-        return new Census(
-                groups, groups.size() == found.size() && fleet.isComplete() && targets.isComplete(), 0, initialFleet);
+        return new Census(groups, groups.size() == found.size() && knowsFleet && targets.isComplete(), 0, initialFleet);
     }
 
     private static String key(Found found, String client) {

@@ -5,7 +5,7 @@ import dev.parley.http.cli.shared.output.Fields;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds the hooks and issuers that the cluster cannot call. These are warnings, because the cluster itself works. */
+/** Finds the hooks and issuers that the cluster cannot call, and the hooks that have missed events. These are warnings, because the cluster itself works. */
 final class OutgoingCallCheck {
     private OutgoingCallCheck() {}
 
@@ -19,6 +19,14 @@ final class OutgoingCallCheck {
                 findings.add(Diagnosis.warning(
                         "the hook " + name + " gets no events: " + Fields.cell(cause),
                         "fix the cause, or delete the hook; see docs/operating/calling-out.md"));
+            }
+            long missed = hook.path("missed_events").asLong();
+            if (missed > 0) {
+                findings.add(
+                        Diagnosis.warning(
+                                "the hook " + name + " has missed " + missed + (missed == 1 ? " event" : " events")
+                                        + ", most recently at " + Fields.cell(hook.path("last_missed_at")),
+                                "check what happened at that time, then save the hook again with parley hook put to reset the count"));
             }
         }
         for (JsonNode issuer : issuers.path("issuers")) {

@@ -183,14 +183,21 @@ public final class HookCommands {
 
         private static String result(JsonNode hook) {
             JsonNode last = hook.path("last_result");
+            long count = hook.path("missed_events").asLong();
+            String missed = "missed " + count + (count == 1 ? " event" : " events");
+            String andMissed = count == 0 ? "" : "; " + missed;
             if (hook.has("silent")) {
-                return "blocked: " + hook.path("silent").asText();
+                return "blocked: " + hook.path("silent").asText() + andMissed;
             }
-            if (last.isMissingNode()) {
-                return "no result yet";
+            if (last.has("error")) {
+                return "failed: " + last.path("error").asText() + andMissed;
             }
-            return last.has("error")
-                    ? "failed: " + last.path("error").asText()
+            if (count > 0) {
+                return missed + ", most recently at "
+                        + hook.path("last_missed_at").asText();
+            }
+            return last.isMissingNode()
+                    ? "no result yet"
                     : "delivered at " + last.path("at").asText();
         }
     }

@@ -147,6 +147,10 @@ final class TeamCommandsTest {
         var result = new RecordHookResult("chat", server.revision(), "config_changed", "HTTP 400");
         server.node().replica().submit(Submission.of(result), Duration.ofSeconds(30));
         assertContains("failed: HTTP 400", as("admin", "hook", "list"));
+        var afterLoss = new RecordHookResult("chat", result.revision(), "degraded", "", 3);
+        server.node().replica().submit(Submission.of(afterLoss), Duration.ofSeconds(30));
+        assertContains("missed 3 events", as("admin", "hook", "list"));
+        assertFalse(as("admin", "hook", "list").contains("delivered"));
         assertContains("prd", as("admin", "hook", "show", "chat"));
         as("admin", "hook", "delete", "chat");
         assertEquals("", as("admin", "hook", "list"));

@@ -12,6 +12,7 @@ import dev.parley.store.command.HookScope;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.data.MapView;
 import dev.parley.store.view.Access;
+import dev.parley.store.view.HookBacklog;
 import dev.parley.store.view.Hooks;
 import dev.parley.store.view.Hooks.Hook;
 import java.util.Optional;
@@ -49,6 +50,15 @@ public final class HookAnswers {
                 .ifPresent(user -> json.name("user").text(user));
         silence.ifPresent(why -> json.name("silent").text(why));
         Hooks.lastResult(view, hook.id()).ifPresent(result -> write(json.name("last_result"), result));
+        int backlog = HookBacklog.of(view, hook.id()).entries().size();
+        if (backlog > 0) {
+            json.name("backlog").number(backlog);
+        }
+        Hooks.Missed missed = Hooks.missed(view, hook.id());
+        if (missed.count() > 0) {
+            json.name("missed_events").number(missed.count());
+            json.name("last_missed_at").text(Times.format(missed.atMillis()));
+        }
         json.end();
     }
 

@@ -12,6 +12,7 @@ import dev.parley.store.storage.StateView;
 import dev.parley.store.turns.TurnUsage;
 import dev.parley.store.turns.Turns;
 import dev.parley.store.view.ClusterState;
+import dev.parley.store.view.Hooks;
 import dev.parley.store.view.Rollout;
 import dev.parley.store.view.Rollouts;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -113,6 +114,10 @@ public final class Meters {
                 "parley.rollouts.stopped",
                 "Number of retained roll-outs that were stopped automatically.",
                 () -> rollouts(replica, false));
+        gauge(
+                "parley.hooks.missed.events",
+                "Number of events that hooks have missed since they were last saved.",
+                () -> missedEvents(replica));
         bytes("parley.log.max", "Size in bytes at which the log is full.", facts::logBytesMax);
         gauge("parley.format.level", "The format level that the cluster uses.", () -> formatLevel(replica));
         gauge(
@@ -305,6 +310,18 @@ public final class Meters {
             }
         });
         return count[0];
+    }
+
+    private static double missedEvents(Replica replica) {
+        return replica.view()
+                .map(view -> {
+                    try (view) {
+                        return (double) Hooks.all(view, view.position().revision()).stream()
+                                .mapToLong(hook -> Hooks.missed(view, hook.id()).count())
+                                .sum();
+                    }
+                })
+                .orElse(Double.NaN);
     }
 
     private static double bit(boolean set) {

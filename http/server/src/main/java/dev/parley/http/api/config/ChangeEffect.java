@@ -54,7 +54,7 @@ public final class ChangeEffect {
         json.name("effect").object().name("affected").array();
         ProposedLayers.targetsOf(read, changes).all(readers).forEach(this::add);
         json.endArray().name("unaffected").number(unaffected).name("omitted").number(omitted);
-        if (!readers.isComplete()) {
+        if (!readers.isCompleteFor(read.view(), read.revision(), changes)) {
             json.name("instances_unknown").bool(true);
         }
         json.end();

@@ -1,6 +1,7 @@
 package dev.parley.http.api.config;
 
 import dev.parley.http.api.answer.ConfigJson;
+import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadableFilter;
 import dev.parley.http.api.read.RolloutAccess;
@@ -35,12 +36,14 @@ final class ConfigHistoryPage {
 
     private static final Set<Rollout.State> REVERTED = Set.of(Rollout.State.STOPPED, Rollout.State.ABORTED);
 
+    private record Reason(long rollout, String text) {}
+
     private final JsonWriter json = new JsonWriter(4 << 10);
     private final StateView state;
     private final ReadableFilter filter;
     private final HistoryRedactor redactor;
     private final long limit;
-    private final Map<Long, Boolean> isReasonVisible = new HashMap<>();
+    private final Map<Reason, String> visibleReasons = new HashMap<>();
     private int written;
 
     /** The {@code before} of the next page; 0 if there is none. */
@@ -103,8 +106,9 @@ final class ConfigHistoryPage {
     private void write(ConfigHistoryItem.RolloutStep step) {
         json.name("type").text("rollout").name("rollout").text(Long.toString(step.rollout()));
         json.name("state").text(ConfigJson.state(step.state())).name("stage").number(step.stage());
-        if (!step.reason().isEmpty() && isReasonVisible.computeIfAbsent(step.rollout(), this::maySeeReason)) {
-            json.name("reason").text(step.reason());
+        if (!step.reason().isEmpty()) {
+            textUnlessEmpty(
+                    "reason", visibleReasons.computeIfAbsent(new Reason(step.rollout(), step.reason()), this::visible));
         }
         step.value().ifPresent(value -> writeValue("value", step.path(), step.revision(), value));
         json.name("at").text(Times.format(step.atMillis()));
@@ -112,11 +116,15 @@ final class ConfigHistoryPage {
     }
 
     /** A reason can quote any value of its roll-out. The paths of a roll-out that is no longer kept are unknown. */
-    private boolean maySeeReason(long id) {
-        return filter.caller().may(Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.ALL))
-                || Rollouts.find(state, id)
-                        .filter(rollout -> RolloutAccess.mayRead(filter.caller(), rollout))
-                        .isPresent();
+    private String visible(Reason reason) {
+        Caller caller = filter.caller();
+        if (caller.may(Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.ALL))) {
+            return reason.text();
+        }
+        return Rollouts.find(state, reason.rollout())
+                .filter(rollout -> RolloutAccess.mayRead(caller, rollout))
+                .map(rollout -> RolloutAccess.visibleReason(caller, state, rollout.withReason(reason.text())))
+                .orElse("");
     }
 
     private void writeOldValues(ConfigHistoryItem item) {

@@ -4,7 +4,9 @@ import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.WriteHeaders;
 import dev.parley.http.api.poll.WatchedRange;
+import dev.parley.http.api.read.AckReasons;
 import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.read.OwnLayers;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
@@ -41,6 +43,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** {@code /v1/config-acks}: clients say which revision of the configuration they run, or why they do not; who runs which. */
 public final class ConfigAckResource implements Resource {
@@ -94,7 +97,13 @@ public final class ConfigAckResource implements Resource {
                     ReasonMask.layersAround(report.scope().text().utf8()),
                     List.of(report.revision()));
             return new ConfigCommand.ReportConfig(
-                    report.client(), report.scope(), report.revision(), report.applied(), reason);
+                    report.client(),
+                    report.scope(),
+                    report.revision(),
+                    report.applied(),
+                    reason,
+                    OwnLayers.presumed(
+                            request.caller(), read, Stream.of(report.scope().range())));
         }
     }
 
@@ -161,7 +170,7 @@ public final class ConfigAckResource implements Resource {
         ReadLevel level = ReadLevel.of(params);
         try (OpenRead read =
                 after.map(cursor -> level.at(cursor.revision())).orElse(level).open(request.replica())) {
-            Page page = new Page(wanted, limit);
+            Page page = new Page(wanted, new AckReasons(request.caller(), read.view()), limit);
             read.scan(
                     Keyspace.CONFIG_ACK,
                     after.map(cursor -> cursor.rest(range, false)).orElse(range),
@@ -205,13 +214,15 @@ public final class ConfigAckResource implements Resource {
     private static final class Page {
         private final JsonWriter json = new JsonWriter(4 << 10);
         private final Predicate<ConfigAck> wanted;
+        private final AckReasons reasons;
         private final long limit;
         private long count;
         private boolean more;
         private Bytes last = Bytes.EMPTY;
 
-        Page(Predicate<ConfigAck> wanted, long limit) {
+        Page(Predicate<ConfigAck> wanted, AckReasons reasons, long limit) {
             this.wanted = wanted;
+            this.reasons = reasons;
             this.limit = limit;
             json.object().name("items").array();
         }
@@ -226,7 +237,8 @@ public final class ConfigAckResource implements Resource {
                 return false;
             }
             json.object();
-            ConfigJson.report(json, ack.client(), ack.scope(), ack.revision(), ack.applied(), ack.reason());
+            String reason = reasons.isVisible(ack) ? ack.reason() : "";
+            ConfigJson.report(json, ack.client(), ack.scope(), ack.revision(), ack.applied(), reason);
             json.name("node")
                     .text(ack.node())
                     .name("at")

@@ -10,6 +10,7 @@ import dev.parley.http.api.cluster.InternalAnswers;
 import dev.parley.http.api.cluster.PeerResponse;
 import dev.parley.http.api.instance.InstanceRegistry.Roster;
 import dev.parley.http.fleet.LiveInstances;
+import dev.parley.http.fleet.MissingInstances;
 import dev.parley.http.fleet.Sighting;
 import dev.parley.store.data.MapView;
 import dev.parley.store.view.LiveMembers;
@@ -88,18 +89,18 @@ public final class FleetDirectory {
                 members.stream().filter(member -> isRunning(view, member)).toList(), INTERNAL_PATH, Roster.class);
         responses.put(own.node(), CompletableFuture.completedFuture(Optional.of(own.roster())));
         Map<String, List<Sighting>> byApplication = new HashMap<>();
+        List<MissingInstances> missing = new ArrayList<>();
         boolean isComplete = true;
         for (Members.Member member : members) {
             Optional<Roster> roster =
                     Optional.ofNullable(responses.get(member.node())).flatMap(CompletableFuture::join);
             if (roster.isPresent()) {
                 silences.remove(member.node());
-                addAll(roster.get(), byApplication);
+                addAll(roster.get(), byApplication, missing);
             }
-            isComplete &= roster.map(present -> !present.truncated() && !present.overflowed())
-                    .orElseGet(() -> isGivenUp(member.node()));
+            isComplete &= roster.map(Roster::namesAllMissing).orElseGet(() -> isGivenUp(member.node()));
         }
-        return new LiveInstances(byApplication, isComplete);
+        return new LiveInstances(byApplication, isComplete, missing);
     }
 
     /** At least one instance for each target that was read recently from a running node. */
@@ -117,13 +118,17 @@ public final class FleetDirectory {
                 .flatMap(response -> response.join().stream())
                 .toList();
         Map<String, List<Sighting>> byApplication = new HashMap<>();
-        rosters.forEach(roster -> addAll(roster, byApplication));
+        List<MissingInstances> missing = new ArrayList<>();
+        rosters.forEach(roster -> addAll(roster, byApplication, missing));
         return new LiveInstances(
                 byApplication,
-                rosters.size() == responses.size() && rosters.stream().noneMatch(Roster::truncated));
+                rosters.size() == responses.size() && rosters.stream().allMatch(Roster::namesAllMissing),
+                missing);
     }
 
-    private static void addAll(Roster roster, Map<String, List<Sighting>> byApplication) {
+    private static void addAll(
+            Roster roster, Map<String, List<Sighting>> byApplication, List<MissingInstances> missing) {
+        missing.addAll(roster.missing());
         roster.byApplication().forEach((application, sightings) -> byApplication
                 .computeIfAbsent(application, absent -> new ArrayList<>())
                 .addAll(sightings));

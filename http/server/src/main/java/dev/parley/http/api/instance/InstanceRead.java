@@ -2,6 +2,7 @@ package dev.parley.http.api.instance;
 
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.read.OwnLayers;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.fleet.InstanceIdentity;
@@ -61,6 +62,7 @@ public final class InstanceRead {
     private Optional<VersionTag> known;
 
     private @Nullable String maskedReason;
+    private @Nullable List<String> ownLayers;
 
     private volatile long reportAge;
     private volatile boolean mustEnd;
@@ -109,7 +111,8 @@ public final class InstanceRead {
             starts = poll.starts(read.view(), instance);
             report = poll.withReason(maskedReason(poll, read))
                     .report(read.view(), instance, node.exposure(read, instance), layer -> request.caller()
-                            .may(Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(layer)))));
+                            .may(Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(layer)))))
+                    .withOwnLayers(ownLayers(poll, read));
         }
         // If this fails, the instance starts with the stable values, and the roll-out keeps waiting.
         starts.forEach(start -> request.replica().submit(Submission.of(start), REPORT_TIMEOUT));
@@ -140,6 +143,14 @@ public final class InstanceRead {
             maskedReason = node.mask().apply(report.reason(), request.caller(), read, instance.layers(), revisions);
         }
         return maskedReason;
+    }
+
+    private List<String> ownLayers(InstancePoll report, OpenRead read) {
+        if (ownLayers == null) {
+            ownLayers =
+                    report.reason().isEmpty() ? List.of() : OwnLayers.among(request.caller(), read, instance.layers());
+        }
+        return ownLayers;
     }
 
     /** Whether a waiting poll must end although nothing has changed. Any thread; once true, it stays true. */
@@ -236,7 +247,10 @@ public final class InstanceRead {
             List<Long> rollouts = exposure.delivered();
             Optional<VersionTag> same = known.filter(tag -> tag.names(digest, rollouts));
             visit.admit(new Sighting.Report(
-                    report.standing(same.isPresent()), maskedReason(report, read), read.revision()));
+                    report.standing(same.isPresent()),
+                    maskedReason(report, read),
+                    read.revision(),
+                    ownLayers(report, read)));
             VersionTag tag =
                     same.orElseGet(() -> VersionTag.after(known, digest, rollouts, read.revision(), layerHashes));
             return (same.isPresent() ? Answer.of(304) : body.get())

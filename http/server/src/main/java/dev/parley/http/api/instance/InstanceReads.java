@@ -80,7 +80,7 @@ public final class InstanceReads {
                     request,
                     new InstanceIdentity(named, session.orElse(""), target, layers, scope),
                     poll.orElse(null),
-                    registry.visit(applications, profiles, named, session.isPresent(), scope));
+                    registry.visit(request.user(), applications, profiles, named, session.isPresent(), scope));
         });
     }
 

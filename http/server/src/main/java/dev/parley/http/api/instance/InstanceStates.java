@@ -1,6 +1,8 @@
 package dev.parley.http.api.instance;
 
+import dev.parley.http.api.read.AckReasons;
 import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.read.OwnLayers;
 import dev.parley.http.api.read.RolloutAccess;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.appconfig.LayerNames;
@@ -64,7 +66,10 @@ final class InstanceStates {
             long lastChange,
             long size) {}
 
+    private static final String WITHHELD_REASON = "it rejected its configuration";
+
     private final ApiRequest request;
+    private final AckReasons ackReasons;
     private final OpenRead read;
     private final LayerDigests digests;
     private final ExposureCache exposures;
@@ -76,6 +81,7 @@ final class InstanceStates {
             ApiRequest request, OpenRead read, LayerDigests digests, ExposureCache exposures, String application) {
         this.exposures = exposures;
         this.request = request;
+        this.ackReasons = new AckReasons(request.caller(), read.view());
         this.read = read;
         this.digests = digests;
         this.application = application;
@@ -109,7 +115,7 @@ final class InstanceStates {
         return Rollouts.reader(read.view(), rollout.rollout(), client.name())
                 .filter(reader -> reader.said() == Said.REJECTED)
                 .flatMap(reader -> Rollouts.find(read.view(), rollout.rollout())
-                        .map(found -> RolloutAccess.visibleReason(request.caller(), found, reader.reason())));
+                        .map(found -> RolloutAccess.visibleReason(request.caller(), found, reader)));
     }
 
     private boolean isCanary(Sighting sighting, ConfigClient client, List<Layer> layers) {
@@ -125,10 +131,12 @@ final class InstanceStates {
     }
 
     private boolean mayReadAll(Sighting sighting, List<Layer> readable) {
-        return LayerNames.prefixes(List.of(application), sighting.profiles()).stream()
-                .map(Bytes::utf8)
-                .allMatch(prefix ->
-                        readable.stream().anyMatch(layer -> layer.prefix().equals(prefix))
+        // An instance that reads several applications has layers beyond those of the listed one.
+        return OwnLayers.mayRead(request.caller(), sighting.known().report().ownLayers())
+                && LayerNames.prefixes(List.of(application), sighting.profiles()).stream()
+                        .map(Bytes::utf8)
+                        .allMatch(prefix -> readable.stream()
+                                        .anyMatch(layer -> layer.prefix().equals(prefix))
                                 || read.view().count(Keyspace.CONFIG, KeyRange.prefix(prefix), read.revision()) == 0);
     }
 
@@ -137,9 +145,7 @@ final class InstanceStates {
         String reason = sighting.known().report().reason();
         return switch (sighting.known().report().standing()) {
             case REJECTED ->
-                new Status(
-                        State.REJECTED,
-                        Optional.of(mayReadAll(sighting, readable) ? reason : "it rejected its configuration"));
+                new Status(State.REJECTED, Optional.of(mayReadAll(sighting, readable) ? reason : WITHHELD_REASON));
             case BEHIND ->
                 new Status(
                         State.BEHIND,
@@ -160,7 +166,8 @@ final class InstanceStates {
         for (Layer layer : layers) {
             ConfigAck ack = acks.get(layer.prefix());
             if (ack != null && !ack.applied() && !hasChanged(seen, layer, ack.revision())) {
-                return new Status(State.REJECTED, Optional.of(ack.reason()));
+                return new Status(
+                        State.REJECTED, Optional.of(ackReasons.isVisible(ack) ? ack.reason() : WITHHELD_REASON));
             }
         }
         // An instance reports on every layer that has changed, so its newest report also vouches for the others.

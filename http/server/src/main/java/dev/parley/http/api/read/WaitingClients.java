@@ -1,8 +1,8 @@
 package dev.parley.http.api.read;
 
+import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Params;
-import dev.parley.http.message.Request;
 import dev.parley.store.data.KeyRange;
 import java.util.function.Supplier;
 
@@ -10,5 +10,5 @@ import java.util.function.Supplier;
 @FunctionalInterface
 public interface WaitingClients {
     /** Counts the request's client, if it names one, until the response has ended. The caller has checked the permission for the range. */
-    Answer during(Request request, Params params, KeyRange range, Supplier<Answer> response);
+    Answer during(ApiRequest request, Params params, KeyRange range, Supplier<Answer> response);
 }

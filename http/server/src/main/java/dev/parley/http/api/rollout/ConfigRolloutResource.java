@@ -51,8 +51,10 @@ import dev.parley.store.view.Rollouts;
 import dev.parley.store.view.Rollouts.Said;
 import io.javalin.http.Context;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -259,9 +261,14 @@ public final class ConfigRolloutResource implements Resource {
         JsonWriter json = new JsonWriter(1 << 10).object();
         // A repeated request can find the roll-out stopped, with a client's reason that quotes values.
         RolloutJson.summary(
-                json, read.view(), rollout.state() == Rollout.State.STOPPED ? rollout.withoutReason() : rollout);
+                json, read.view(), rollout.state() == Rollout.State.STOPPED ? rollout.withReason("") : rollout);
         writeTargets(json, caller, read, rollout);
         return json;
+    }
+
+    private static void summary(JsonWriter json, Caller caller, OpenRead read, Rollout rollout) {
+        RolloutJson.summary(
+                json, read.view(), rollout.withReason(RolloutAccess.visibleReason(caller, read.view(), rollout)));
     }
 
     private static void writeTargets(JsonWriter json, Caller caller, OpenRead read, Rollout rollout) {
@@ -307,17 +314,24 @@ public final class ConfigRolloutResource implements Resource {
         Optional<Said> status = params.text("status").map(ConfigRolloutResource::said);
         JsonWriter json = new JsonWriter(1 << 10);
         json.object();
-        RolloutJson.summary(json, read.view(), rollout);
+        summary(json, caller, read, rollout);
         RolloutJson.changes(json, read.view(), new HistoryRedactor(caller), rollout);
         writeTargets(json, caller, read, rollout);
         json.name("reports").array();
         long[] count = {0};
+        Map<List<String>, Boolean> visibleReasons = new HashMap<>();
         Rollouts.readers(read.view(), rollout.id(), reader -> {
             if (status.isEmpty() || status.get() == reader.said()) {
                 json.object().name("client").text(reader.name());
                 json.name("status").text(RolloutJson.status(reader.said()));
                 if (!reader.reason().isEmpty()) {
-                    json.name("reason").text(reader.reason());
+                    json.name("reason")
+                            .text(
+                                    visibleReasons.computeIfAbsent(
+                                                    reader.ownLayers(),
+                                                    layers -> RolloutAccess.maySeeText(caller, rollout, layers))
+                                            ? reader.reason()
+                                            : RolloutAccess.withheldReason(rollout));
                 } else if (rollout.isUnderWay() && reader.needsRestart()) {
                     json.name("reason").text("needs a restart");
                 }
@@ -347,7 +361,7 @@ public final class ConfigRolloutResource implements Resource {
             Rollouts.visit(read.view(), read.revision(), rollout -> {
                 if (RolloutAccess.mayRead(request.caller(), rollout)) {
                     json.object();
-                    RolloutJson.summary(json, read.view(), rollout);
+                    summary(json, request.caller(), read, rollout);
                     json.end();
                 }
                 return true;

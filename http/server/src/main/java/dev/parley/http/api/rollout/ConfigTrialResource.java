@@ -9,6 +9,7 @@ import dev.parley.http.api.instance.SessionRead;
 import dev.parley.http.api.poll.WatchedRange;
 import dev.parley.http.api.read.ConfigClients;
 import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.read.OwnLayers;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.read.RolloutAccess;
 import dev.parley.http.api.route.ApiRequest;
@@ -174,14 +175,18 @@ public final class ConfigTrialResource implements Resource {
                 ClusterClock.ageMillis(read.view()),
                 report.status() == TrialStatus.LEFT
                         && PollHeaders.endsOrderly(request)
-                        && TargetParts.areSupported(read.view()));
+                        && TargetParts.areSupported(read.view()),
+                report.status() == TrialStatus.REJECTED && !report.reason().isEmpty()
+                        ? OwnLayers.presumed(
+                                request.caller(), read, rollout.paths().stream().map(KeyRange::single))
+                        : List.of());
     }
 
     private static Answer response(Caller caller, OpenRead read, Rollout rollout, Report report) {
         Optional<String> rejection = Rollouts.reader(
                         read.view(), rollout.id(), report.client().name())
                 .filter(reader -> reader.said() == Said.REJECTED)
-                .map(reader -> RolloutAccess.visibleReason(caller, rollout, reader.reason()));
+                .map(reader -> RolloutAccess.visibleReason(caller, rollout, reader));
         JsonWriter json = new JsonWriter(128).object();
         json.name("state").text(ConfigJson.state(rollout.state()));
         json.name("rejected").bool(rejection.isPresent());

@@ -1,0 +1,93 @@
+package dev.parley.http.api.read;
+
+import dev.parley.http.api.caller.Caller;
+import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.appconfig.StoredLayers;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
+import dev.parley.store.command.EntryCodec;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.Limits;
+import dev.parley.store.view.ClusterState;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Finds the layers of a reporting client that other teams do not share. The client's reason for a rejection can quote their values, but
+ * reaches everybody who reads a shared layer. The report therefore records these layers, and the text is shown only to those who may read
+ * all of them, or who may write the changed paths.
+ */
+public final class OwnLayers {
+    private static final KeyRange SHARED = range(LayerNames.SHARED + "/");
+    private static final List<String> EVERYTHING = List.of("");
+
+    private OwnLayers() {}
+
+    /** @param layers the prefixes of all layers that an instance reads */
+    public static List<String> among(Caller reporter, OpenRead read, List<String> layers) {
+        if (!areRecorded(read)) {
+            return List.of();
+        }
+        List<String> own = own(reporter, layers);
+        // Reading an empty layer needs no permission, so the members of a team may have none for it.
+        List<String> filled =
+                own.stream().filter(layer -> hasValues(read, layer)).toList();
+        return bounded(filled.isEmpty() ? own : filled);
+    }
+
+    /**
+     * For a report that names no service. If it concerns a shared layer, every other layer that the reporter may read counts as its own.
+     *
+     * @param reported the paths that the report is about
+     */
+    public static List<String> presumed(Caller reporter, OpenRead read, Stream<KeyRange> reported) {
+        if (!areRecorded(read) || reported.noneMatch(SHARED::overlaps)) {
+            return List.of();
+        }
+        if (mayRead(reporter, EVERYTHING)) {
+            return EVERYTHING;
+        }
+        return StoredLayers.list(KeyRange.ALL, (part, visitor) -> read.scan(Keyspace.CONFIG, part, false, visitor))
+                .map(layers -> own(reporter, layers))
+                // A reporter with permissions for single paths has no whole layer, but values of its own all the same.
+                .filter(own -> !own.isEmpty())
+                .map(OwnLayers::bounded)
+                .orElse(EVERYTHING);
+    }
+
+    public static boolean mayRead(Caller caller, List<String> layers) {
+        return layers.stream().allMatch(layer -> caller.may(Need.of(Verb.READ, AccessKind.CONFIG, range(layer))));
+    }
+
+    private static boolean areRecorded(OpenRead read) {
+        return ClusterState.formatLevel(read.view()) >= EntryCodec.LEVEL_OF_SHARES;
+    }
+
+    private static List<String> own(Caller reporter, List<String> layers) {
+        return layers.stream()
+                .filter(layer -> !SHARED.overlaps(range(layer)) && mayRead(reporter, List.of(layer)))
+                .toList();
+    }
+
+    private static boolean hasValues(OpenRead read, String layer) {
+        boolean[] found = {false};
+        for (Keyspace keyspace : List.of(Keyspace.CONFIG, Keyspace.CONFIG_TRAIL)) {
+            read.scan(keyspace, range(layer), false, (path, stored) -> {
+                found[0] = true;
+                return false;
+            });
+        }
+        return found[0];
+    }
+
+    private static List<String> bounded(List<String> layers) {
+        return layers.size() <= Limits.LABELS_MAX ? layers : EVERYTHING;
+    }
+
+    private static KeyRange range(String prefix) {
+        return KeyRange.prefix(Bytes.utf8(prefix));
+    }
+}
