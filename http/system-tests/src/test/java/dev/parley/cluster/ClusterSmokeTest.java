@@ -18,6 +18,8 @@ final class ClusterSmokeTest {
         try (var client = new KvClient();
                 var cluster = ParleyProcess.start(directory, "cluster", "--port", Integer.toString(port))) {
             cluster.awaitLine(line -> line.equals("ready"));
+            ParleyProcess.await("the line that sets the endpoint", () -> cluster.err().stream()
+                    .anyMatch(line -> line.startsWith("export PARLEY_ENDPOINT=http://127.0.0.1:" + port + ",")));
             // A busy machine may cause an election, during which requests are refused.
             ParleyProcess.await(
                     "write through n1", () -> client.put(port, "a", "1").status() / 100 == 2);

@@ -67,6 +67,7 @@ final class RestoreCommandTest {
     void aRestoreNamesTheKeyThatItsSecretsNeed() throws IOException {
         String warning = restore("cdb01ceb", "sealed", "").errors();
         assertTrue(warning.matches("(?s).*secrets need the key [0-9a-f]{12}, which is not in the backup.*"), warning);
+        assertTrue(warning.contains("parley cluster keep the key in config.key in their data directory"), warning);
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.parley.http.cli;
 
-import dev.parley.http.Nearest;
 import dev.parley.http.cli.access.AccessCommands;
 import dev.parley.http.cli.access.IssuerCommands;
 import dev.parley.http.cli.access.LoginCommand;
@@ -21,6 +20,8 @@ import dev.parley.http.cli.help.AbsentCommand;
 import dev.parley.http.cli.help.BuildVersion;
 import dev.parley.http.cli.help.CommandHelp;
 import dev.parley.http.cli.help.CompletionCommand;
+import dev.parley.http.cli.help.RefusedOption;
+import dev.parley.http.cli.help.UnknownWords;
 import dev.parley.http.cli.hook.HookCommands;
 import dev.parley.http.cli.kv.KvCommands;
 import dev.parley.http.cli.lease.LeaseCommands;
@@ -66,6 +67,7 @@ import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
@@ -118,8 +120,7 @@ public final class CommandTree {
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExecutionStrategy(this::execute)
                 .setParameterExceptionHandler((wrong, arguments) -> usage(wrong, OutputForm.isJson(List.of(arguments))))
-                .setExecutionExceptionHandler(
-                        (failure, line, result) -> failed(failure, OutputForm.isJson(result.originalArgs())));
+                .setExecutionExceptionHandler((failure, line, result) -> failed(failure, result));
     }
 
     /** Uses lambdas, because method references would load the classes of all commands at every start. */
@@ -227,10 +228,7 @@ public final class CommandTree {
 
     /** Help for a command that is none would be that of the level above, which hides the slip. */
     private int execute(ParseResult parsed) {
-        ParseResult last = parsed;
-        while (last.hasSubcommand()) {
-            last = last.subcommand();
-        }
+        ParseResult last = lastCommand(parsed);
         CommandSpec command = last.commandSpec();
         List<String> unknown = last.unmatched();
         boolean isCommand = !unknown.isEmpty() && !unknown.getFirst().startsWith("-");
@@ -246,6 +244,10 @@ public final class CommandTree {
             GivenOptions.require(last); // the settings of a node say themselves what they take
         }
         return new CommandLine.RunLast().execute(parsed);
+    }
+
+    private static ParseResult lastCommand(ParseResult parsed) {
+        return parsed.hasSubcommand() ? lastCommand(parsed.subcommand()) : parsed;
     }
 
     /** Java cannot name every file in every locale. */
@@ -273,64 +275,30 @@ public final class CommandTree {
 
     private int usage(ParameterException wrong, boolean isJson) {
         CommandSpec command = wrong.getCommandLine().getCommandSpec();
-        String sentence = wrong instanceof UnmatchedArgumentException unmatched
-                ? unknown(command, unmatched.getUnmatched().getFirst())
-                : firstLine(wrong);
-        CommandExit.failed(terminal, new CommandFailure(ExitCode.USAGE, sentence), isJson);
+        CommandExit.failed(terminal, new CommandFailure(ExitCode.USAGE, sentence(wrong)), isJson);
         if (!isJson) {
             terminal.err().println("See " + command.qualifiedName() + " --help");
         }
         return ExitCode.USAGE;
     }
 
-    private static String unknown(CommandSpec command, String given) {
-        if (given.startsWith("-")) {
-            String name = given.contains("=") ? given.substring(0, given.indexOf('=')) : given;
-            String hint =
-                    Nearest.hint(name, new ArrayList<>(command.optionsMap().keySet()));
-            boolean takesValues = !command.positionalParameters().isEmpty();
-            return "unknown flag " + name
-                    + (hint.isEmpty() && takesValues ? "; if it is a value, put -- before it" : hint);
+    /** An unknown flag comes first, because it can be the reason why an argument is missing. */
+    private static String sentence(ParameterException wrong) {
+        CommandSpec command = wrong.getCommandLine().getCommandSpec();
+        if (wrong instanceof UnmatchedArgumentException unmatched) {
+            return UnknownWords.explain(command, unmatched.getUnmatched().getFirst());
         }
-        if (command.subcommands().isEmpty()) {
-            return "unexpected argument " + given;
-        }
-        Optional<String> advice =
-                command.parent() == null || given.equals("whoami") ? adviceFor(given) : Optional.empty();
-        if (advice.isPresent()) {
-            return "unknown command " + given + "; " + advice.get();
-        }
-        List<String> names = command.subcommands().entrySet().stream()
-                .filter(entry ->
-                        !entry.getValue().getCommandSpec().usageMessage().hidden())
-                .map(Map.Entry::getKey)
-                .toList();
-        Optional<String> below = command.subcommands().entrySet().stream()
-                .filter(entry -> entry.getValue().getSubcommands().containsKey(given))
-                .map(Map.Entry::getKey)
-                .findFirst();
-        return "unknown command " + given
-                + below.map(group -> "; did you mean " + group + " " + given + "?")
-                        .orElseGet(() -> Nearest.hint(given, names));
+        List<String> unknown = wrong.getCommandLine().getUnmatchedArguments();
+        return wrong instanceof MissingParameterException && !unknown.isEmpty()
+                ? UnknownWords.explain(command, unknown.getFirst())
+                : firstLine(wrong);
     }
 
-    /** New users try the names of features as commands. */
-    private static Optional<String> adviceFor(String word) {
-        return switch (word) {
-            case "singleton", "singletons", "cron", "job", "jobs" ->
-                Optional.of("singletons and cron jobs are processes, see: parley process --help");
-            case "whoami" -> Optional.of("to see your user name, run: parley access show");
-            case "set_cluster_wide", "set-cluster-wide" ->
-                Optional.of("to change a setting on all nodes, run: parley config set");
-            case "chat" ->
-                Optional.of("every node serves the chat in the browser at /chat, and by HTTP below /v1/chat/rooms");
-            case "consistency", "soak" ->
-                Optional.of("the suite is a separate program; in a checkout, run: ./parley " + word + " --help");
-            default -> Optional.empty();
-        };
-    }
-
-    private int failed(Exception failure, boolean isJson) {
+    private int failed(Exception failure, ParseResult parsed) {
+        boolean isJson = OutputForm.isJson(parsed.originalArgs());
+        if (failure instanceof CommandFailure refused) {
+            return CommandExit.failed(terminal, RefusedOption.explain(refused, lastCommand(parsed)), isJson);
+        }
         return failure instanceof ParameterException wrong
                 ? usage(wrong, isJson)
                 : CommandExit.failed(terminal, failure, isJson);

@@ -220,7 +220,8 @@ final class CommandTreeTest {
         assertEquals(ExitCode.UNAVAILABLE, run("kv", "get", "a", "--endpoint", url));
         assertEquals(
                 "parley: no node answers at " + url
-                        + "; start one with parley dev, or specify another address with --endpoint\n",
+                        + "; if Parley runs at another address, set PARLEY_ENDPOINT or use --endpoint,"
+                        + " and otherwise start it with parley dev\n",
                 err.toString());
     }
 

@@ -180,7 +180,7 @@ final class TypedCommandTest {
                     config history --limit 0                    | 64 | --limit must be 1 or more, but was 0
                     restore missing --data new                  | 1  | missing does not exist
                     verify pom.xml                              | 1  | pom.xml is not a backup
-                    semaphore --help                            | 64 | unknown command semaphore
+                    semaphore --help                            | 64 | unknown command semaphore; a semaphore is a lock with --limit, see: parley lock --help
                     get a                                       | 64 | unknown command get; did you mean kv get?
                     watch a                                     | 64 | unknown command watch; did you mean kv watch?
                     singleton ls                                | 64 | unknown command singleton; singletons and cron jobs are processes, see: parley process --help

@@ -21,6 +21,19 @@ public final class Params {
     public static final Duration TIMEOUT_DEFAULT = Duration.ofSeconds(5);
     static final Duration TIMEOUT_MAX = Duration.ofSeconds(60);
 
+    /** The words of the manual and of other stores, each with the parameter that it means. */
+    private static final Map<String, String> SYNONYMS = Map.of(
+            "service", "application",
+            "env", "profiles",
+            "environment", "profiles",
+            "instance", "client",
+            "stale", "consistency",
+            "rev", "revision",
+            "keys", "keys_only",
+            "separator", "delimiter",
+            "ex", "ttl",
+            "expire", "ttl");
+
     private static final Params NONE = new Params(Map.of());
 
     /** @param bare whether the name came without an equals sign */
@@ -85,7 +98,9 @@ public final class Params {
     private static Problem unknown(String name, Collection<String> known) {
         String hint = known.isEmpty()
                 ? "; this request takes no parameters."
-                : Nearest.to(name, known)
+                : Optional.ofNullable(SYNONYMS.get(name))
+                        .filter(known::contains)
+                        .or(() -> Nearest.to(name, known))
                         .map(nearest -> "; did you mean " + nearest + "?")
                         .orElseGet(
                                 () -> "; the valid parameters are " + String.join(", ", new ArrayList<>(known)) + ".");

@@ -90,6 +90,11 @@ public final class Problem extends RuntimeException {
         return getMessage();
     }
 
+    /** The parameter, header or JSON pointer that the problem is about. */
+    public Optional<String> field() {
+        return field;
+    }
+
     /** Whether the command may have been applied nevertheless. */
     public boolean isUnknown() {
         return type == ProblemType.UNKNOWN_OUTCOME || type == ProblemType.INTERNAL;

@@ -24,7 +24,6 @@ import dev.parley.http.message.PathKeys;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.Request;
-import dev.parley.http.message.ResourceNames;
 import dev.parley.http.message.TurnFailures;
 import dev.parley.http.message.WebSocketHandshake;
 import dev.parley.store.access.Need;
@@ -179,7 +178,7 @@ final class RequestDispatcher {
                 authenticate(Optional.empty());
                 throw Problem.of(
                         ProblemType.NO_SUCH_ROUTE,
-                        "The API has no endpoint " + request.path() + "." + ResourceNames.slashHint(request.path()));
+                        NextRequests.ofUnknownPath(request.method(), request.path(), protocols.routes()));
             });
         }
 
@@ -437,6 +436,11 @@ final class RequestDispatcher {
                     case PRECONDITION_FAILED -> Conditions.explained(problem, request);
                     case DISK_FULL -> DiskReport.explained(problem, facts);
                     case NO_QUORUM -> DiskReport.withStall(problem, facts);
+                    case NO_SUCH_KEY, NO_SUCH_PATH, MALFORMED_KEY ->
+                        NextRequests.ofFolder(problem, request.method(), request.path());
+                    case METHOD_NOT_ALLOWED -> NextRequests.ofUnsupported(problem, request.method(), request.path());
+                    case UNKNOWN_PARAMETER ->
+                        NextRequests.ofUnknownParameter(problem, request.method(), request.path());
                     default -> problem;
                 };
         return problems.of(explained, request.id(), request.changes(), request.headerLines("Accept"));
@@ -464,9 +468,10 @@ final class RequestDispatcher {
             PathKeys.ofPath(found.subject()); // a malformed key is reported before a wrong method
         }
         if (!route.takesRest() && found.parameters().stream().anyMatch(parameter -> parameter.contains(":"))) {
-            throw Problem.of(
+            Problem unknownAction = Problem.of(
                     ProblemType.NO_SUCH_ROUTE,
                     "The endpoint " + route.template() + " does not support the action after the colon.");
+            throw NextRequests.ofUnsupported(unknownAction, request.method(), request.path());
         }
         if (request.method().equals("OPTIONS")) {
             return Cors.preflight(request, Answer.of(204).header("Allow", route.allow()), route.allow());

@@ -55,6 +55,7 @@ public final class SecretKeyWarnings {
         return keys.isEmpty()
                 ? List.of()
                 : List.of("the stored secrets need the key " + String.join(" and ", keys)
-                        + ", which is not in the backup; " + advice);
+                        + ", which is not in the backup; " + advice + ". " + SecretsCheck.LOCAL_KEY_FILE
+                        + "; copy that file to a restored directory before you start it.");
     }
 }

@@ -6,6 +6,7 @@ import dev.parley.http.cli.config.files.OpenedSecrets;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.client.NothingFound;
 import dev.parley.http.cli.shared.client.ProfileOption;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.OneLine;
@@ -171,7 +172,7 @@ public final class ConfigGetCommand extends AskingCommand {
                 .filter(hints -> !hints.entries().has(hints.entry()))
                 .flatMap(PathHints::storedElsewhere)
                 .map(notFound::withMessage)
-                .orElse(notFound);
+                .orElseGet(() -> opensSecret ? notFound : NothingFound.ENTRY.explain(notFound, path, terminal));
     }
 
     private NodeAnswer readPrefix(String as, String prefix) {

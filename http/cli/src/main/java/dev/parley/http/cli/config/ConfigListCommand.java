@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.client.NothingFound;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.request.ReadableListing;
 import java.util.ArrayList;
@@ -38,5 +39,8 @@ final class ConfigListCommand extends AskingCommand {
                         .put("path", entry.getKey())
                         .set("value", entry.getValue())));
         print(entries, Listing.lines(entry -> entry.path("path").asText(), "path", "value"));
+        if (entries.isEmpty()) {
+            report(NothingFound.ENTRY.ofPrefix(prefix));
+        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.parley.http.cli.doctor;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.http.cli.shared.terminal.ShellWords;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -105,9 +106,6 @@ public final class HistoryCheck {
     }
 
     private static String shellWord(String path) {
-        if (path.isEmpty()) {
-            return "<data directory>";
-        }
-        return path.matches("[\\w./-]+") ? path : "'" + path.replace("'", "'\\''") + "'";
+        return path.isEmpty() ? "<data directory>" : ShellWords.quote(path);
     }
 }

@@ -9,6 +9,10 @@ import java.util.stream.Collectors;
 
 /** Checks that every ready member can open the stored secrets. Each node has its own key file, so each one is asked. */
 public final class SecretsCheck {
+    /** A user of these commands has never set {@code config.key-file}. */
+    public static final String LOCAL_KEY_FILE =
+            "The commands parley dev and parley cluster keep the key in config.key in their data directory";
+
     private SecretsCheck() {}
 
     /** @param get returns the response to a path, or the problem with which it was refused */
@@ -44,6 +48,7 @@ public final class SecretsCheck {
                         ? Diagnosis.error(what, "run parley config secrets to see which secrets are affected, and why")
                         : Diagnosis.error(
                                 what + ", because it lacks the key " + missing,
-                                "add the key to its config.key-file and restart the node; parley config secrets lists the secrets"));
+                                "add the key to its config.key-file and restart the node; parley config secrets lists the secrets. "
+                                        + LOCAL_KEY_FILE));
     }
 }

@@ -9,6 +9,7 @@ import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.DoubtfulValue;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.client.NothingFound;
 import dev.parley.http.cli.shared.output.ColumnListing;
 import dev.parley.http.cli.shared.output.KeyValueLines;
 import dev.parley.http.cli.shared.output.Listing;
@@ -92,7 +93,7 @@ public final class KvCommands {
                 printPrefix(query);
                 return;
             }
-            var answer = get(path(key) + query.replaceFirst("&", "?"));
+            var answer = PlainKvCommand.read(terminal, endpoint, path(key) + query.replaceFirst("&", "?"), key);
             if (form.isJson() || form.isTable()) {
                 print(item(answer), "");
                 return;
@@ -104,6 +105,9 @@ public final class KvCommands {
             Listing table = ColumnListing.of("key", "mod_revision", "version", "value");
             String range = key.isEmpty() ? "" : "&prefix=" + Percent.encode(key);
             PagedListing.read(this, "/v1/kv?limit=1000" + range + query, items -> {
+                if (items.isEmpty()) {
+                    report(NothingFound.KEY.ofPrefix(key));
+                }
                 if (form.isJson() || form.isTable()) {
                     print(items, table);
                 } else if (valuesOnly) {
@@ -236,6 +240,9 @@ public final class KvCommands {
                             .asText()
                     : delete(path(key)).header("Parley-Deleted").orElse("0");
             print(Endpoint.JSON.createObjectNode().put("deleted", Long.parseLong(deleted)), deleted);
+            if (!prefix && deleted.equals("0")) {
+                report(NothingFound.ofDeletedKey(key));
+            }
         }
     }
 
@@ -268,6 +275,9 @@ public final class KvCommands {
                 left -= page.path("items").size();
                 after = page.path("next").asText("");
                 more = page.path("more").asBoolean() && left > 0;
+            }
+            if (left == limit) {
+                report(NothingFound.KEY.ofPrefix(prefix));
             }
         }
 

@@ -1,6 +1,9 @@
 package dev.parley.http.cli.kv;
 
 import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.client.NothingFound;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.PlainFlags;
 import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.message.Percent;
@@ -34,13 +37,22 @@ public final class PlainKvCommand {
         var endpoint = Endpoint.at(urls.isEmpty() ? "" : urls.getFirst());
         String path = "/v1/kv/" + Percent.encode(operands.get(1));
         if (operands.size() == 2 && operands.getFirst().equals("get")) {
-            return Optional.of(
-                    () -> terminal.printBytes(endpoint.get(terminal, path).body()));
+            return Optional.of(() -> terminal.printBytes(
+                    read(terminal, endpoint, path, operands.get(1)).body()));
         }
         if (operands.size() == 3 && operands.getFirst().equals("put")) {
             return Optional.of(() -> put(terminal, endpoint, path, operands.get(2)));
         }
         return Optional.empty();
+    }
+
+    /** Also serves {@link KvCommands}, which this class must not load. */
+    static NodeAnswer read(Terminal terminal, Endpoint endpoint, String path, String key) {
+        try {
+            return endpoint.get(terminal, path);
+        } catch (CommandFailure failure) {
+            throw NothingFound.KEY.explain(failure, key, terminal);
+        }
     }
 
     private static void put(Terminal terminal, Endpoint endpoint, String path, String value) {

@@ -2,6 +2,7 @@ package dev.parley.http.cli.node;
 
 import dev.parley.http.cli.cert.SecureNodes;
 import dev.parley.http.cli.shared.client.AccessFile;
+import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.BaseCommand;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
@@ -115,6 +116,12 @@ public final class ClusterCommand extends BaseCommand implements Runnable {
         if (dead.isEmpty() && !stopping.get()) {
             NodeConfig first = started.getFirst();
             security.ifPresent(nodes -> nodes.enforce(first.http().advertiseUrl(), AccessFile.firstLine(secret)));
+            if (security.isEmpty()) { // the hints for a secure cluster have a longer form of this line
+                terminal.err()
+                        .println(Endpoint.exportLine(started.stream()
+                                .map(node -> node.http().advertiseUrl())
+                                .toList()));
+            }
             terminal.out().println("ready");
             security.map(nodes -> nodes.hints(first)).ifPresent(hints -> hints.forEach(terminal.out()::println));
         } else if (!stopping.get()) {

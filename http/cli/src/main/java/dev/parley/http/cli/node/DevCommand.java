@@ -4,8 +4,11 @@ import dev.parley.coordination.zookeeper.server.JvmSettings;
 import dev.parley.http.cli.cert.SecureNodes;
 import dev.parley.http.cli.help.BuildVersion;
 import dev.parley.http.cli.shared.client.AccessFile;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.NodeUrl;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.StreamKind;
 import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.node.FreePorts;
 import dev.parley.http.node.config.ConfigException;
@@ -98,6 +101,9 @@ public final class DevCommand implements Runnable {
                 .map(shortage -> List.of("disk   writes are refused: " + shortage.text()))
                 .orElse(hints)
                 .forEach(terminal.out()::println);
+        if (security.isEmpty() && !url.equals(NodeUrl.DEFAULT) && terminal.errKind() == StreamKind.TERMINAL) {
+            terminal.err().println(Endpoint.exportLine(List.of(url)));
+        }
         running.join();
     }
 

@@ -90,7 +90,10 @@ public final class ProtectionAnswers {
     }
 
     private static String describe(ProtectedScope scope) {
-        return scope.name().isEmpty() ? "the whole configuration" : "the " + scope.kind() + " " + scope.name();
+        if (scope.isProfile()) {
+            return "the environment " + scope.name();
+        }
+        return scope.name().isEmpty() ? "the whole configuration" : "the prefix " + scope.name();
     }
 
     private static String reviewRule(Command command) {

@@ -120,7 +120,8 @@ public final class ConfigExportCommand extends AskingCommand {
             warnings.add(
                     opensSecrets
                             ? "the files contain secrets in plain text; do not commit them"
-                            : "the secrets are sealed, so another cluster needs the same config.key-file; otherwise export with --open-secrets");
+                            : "the secrets are sealed, so another cluster needs the same config.key-file"
+                                    + " (for parley dev and parley cluster, config.key in the data directory); otherwise export with --open-secrets");
         }
         warnings.addAll(LayerEdit.ambiguities(entries));
         return warnings;

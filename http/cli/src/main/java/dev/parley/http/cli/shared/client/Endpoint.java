@@ -32,6 +32,11 @@ public final class Endpoint implements SharedJson {
     private List<Path> usualAuthorities = List.of();
     private Optional<CredentialFiles> usualCertificate = Optional.empty();
 
+    /** The line that makes a shell's commands use these nodes. */
+    public static String exportLine(List<String> urls) {
+        return "export " + VARIABLE + "=" + String.join(",", urls);
+    }
+
     public static Endpoint at(String url) {
         var endpoint = new Endpoint();
         endpoint.url = url;

@@ -21,7 +21,8 @@ import javax.net.ssl.SSLException;
 
 /** One request on an {@link HttpURLConnection}, and the words in which the command line reports its failure. */
 public final class UrlExchange implements NodeTransport.Exchange {
-    static final String START_HINT = "; start one with parley dev, or specify another address with --endpoint";
+    static final String START_HINT =
+            "; if Parley runs at another address, set PARLEY_ENDPOINT or use --endpoint, and otherwise start it with parley dev";
 
     private final NodeUrl node;
     private final ClientRequest request;

@@ -6,6 +6,7 @@ import dev.parley.store.data.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -17,6 +18,10 @@ public final class Listing {
     private static final int OTHER_CHARS_MAX = 256;
     /** Other columns with long texts, which are cut as short as the last column. */
     private static final Set<String> LONG_TEXTS = Set.of("previous", "reverted", "last_failure");
+
+    /** The manual's words for the API's fields. A table in a pipe keeps its released headings. */
+    private static final Map<String, String> TERMS =
+            Map.of("client", "instance", "profile", "environment", "profiles", "environments");
 
     private static final Set<String> STATES = Set.of("state", "status", "level");
 
@@ -61,7 +66,10 @@ public final class Listing {
         Colors colors = Colors.of(terminal);
         List<List<String>> rows = new ArrayList<>();
         if (!isBegun) {
-            rows.add(columns.stream().map(Listing::heading).toList());
+            rows.add(columns.stream()
+                    .map(column -> terminal.isOutTerminal() ? TERMS.getOrDefault(column, column) : column)
+                    .map(Listing::heading)
+                    .toList());
         }
         for (JsonNode item : items) {
             rows.add(cells(item, terminal.isOutTerminal()));

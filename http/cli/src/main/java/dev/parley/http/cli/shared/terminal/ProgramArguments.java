@@ -16,7 +16,7 @@ import picocli.CommandLine.ParseResult;
  */
 public final class ProgramArguments {
     /** The label of a parameter that consists of a program and its arguments. */
-    private static final String LABEL = "<program>";
+    public static final String LABEL = "<program>";
 
     private ProgramArguments() {}
 

@@ -161,7 +161,7 @@ final class NodeRequestTest {
         assertEquals(List.of("PUT 200"), asked);
         assertEquals(ExitCode.UNAVAILABLE, run(gone + ",http://" + gone + "/b", "kv", "get", "k"));
         assertTrue(
-                err.toString().contains(gone + "; no node answers at http://" + gone + "/b; start one"),
+                err.toString().contains(gone + "; no node answers at http://" + gone + "/b; if Parley runs"),
                 err.toString());
     }
 

@@ -92,9 +92,10 @@ final class OutputFormTest {
 
         assertTrue(printed("config acks").startsWith("web-1  db/*  1  applied  2"), out::toString);
         assertTrue(table.startsWith("CLIENT  PREFIX  PATH  REVISION  STATUS   AT "), table);
-        assertEquals(table, printed(StreamKind.TERMINAL, Map.of("TERM", "dumb"), "config acks"));
-        assertEquals(table, printed(StreamKind.TERMINAL, Map.of("TERM", "xterm", "NO_COLOR", "1"), "config acks"));
-        assertTrue(printed(StreamKind.TERMINAL, colors, "config acks").startsWith("\u001b[1mCLIENT"), out::toString);
+        String forPeople = table.replace("CLIENT", "INSTANCE").replace("web-1", "web-1  ");
+        assertEquals(forPeople, printed(StreamKind.TERMINAL, Map.of("TERM", "dumb"), "config acks"));
+        assertEquals(forPeople, printed(StreamKind.TERMINAL, Map.of("TERM", "xterm", "NO_COLOR", "1"), "config acks"));
+        assertTrue(printed(StreamKind.TERMINAL, colors, "config acks").startsWith("\u001b[1mINSTANCE"), out::toString);
         assertTrue(out.toString(StandardCharsets.UTF_8).contains("\u001b[32mapplied"), out::toString);
         assertEquals("a.example\n", printed(StreamKind.TERMINAL, colors, "kv get db/host"));
         assertEquals("db/host\ndb/note\n", printed(StreamKind.TERMINAL, colors, "kv ls db/"));
