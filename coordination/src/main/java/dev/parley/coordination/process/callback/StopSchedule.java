@@ -17,6 +17,9 @@ import java.util.SplittableRandom;
  *
  * <p>If the cluster cannot end a worker's lease, only a stop request can end the worker. Behind a load balancer, a confirmation may come
  * from another worker, so it takes many of them to make it likely that one request has reached the right one.
+ *
+ * <p>The first requests follow each other every second or two, and later ones about every 30 seconds. With thousands of replaced workers,
+ * the requests become rarer, and workers with a known lease come first.
  */
 final class StopSchedule {
     static final int CONFIRMATIONS = 20;
