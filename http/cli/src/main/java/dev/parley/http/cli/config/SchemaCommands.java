@@ -78,6 +78,7 @@ public final class SchemaCommands {
                 report("attached the schema to " + prefix);
             } catch (CommandFailure failure) {
                 throw failure.status() == 409
+                                && String.valueOf(failure.getMessage()).contains("force=true")
                         ? failure.withMessage(
                                 String.valueOf(failure.getMessage()).replace("force=true", "--force"))
                         : failure;
