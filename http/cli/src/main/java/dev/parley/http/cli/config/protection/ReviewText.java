@@ -10,10 +10,10 @@ import dev.parley.http.cli.shared.client.RolloutStates;
 import dev.parley.http.cli.shared.client.Stages;
 import dev.parley.http.cli.shared.client.Targets;
 import dev.parley.http.cli.shared.output.Fields;
-import dev.parley.store.data.ControlCharacters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * with which an author could forge, hide or reorder a line.
  */
 public final class ReviewText {
+    private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
     private ReviewText() {}
 
@@ -153,7 +154,7 @@ public final class ReviewText {
             lines.add("to approve it: parley config review approve "
                     + review.path("id").asText());
         }
-        return lines.stream().map(ControlCharacters::escape).toList();
+        return lines.stream().map(ReviewText::escaped).toList();
     }
 
     private static String delivery(JsonNode review) {
@@ -213,6 +214,12 @@ public final class ReviewText {
                     .toList();
         }
         return SealedText.occursIn(value) ? List.of(value.asText()) : List.of();
+    }
+
+    /** Pipes get these escapes too, so their form is released. */
+    private static String escaped(String line) {
+        return INVISIBLE.matcher(line).replaceAll(match -> "\\\\u%04x"
+                .formatted(match.group().codePointAt(0)));
     }
 
     static String approvals(int count, JsonNode roles) {
