@@ -11,6 +11,7 @@ import dev.parley.http.cli.fixture.ProtectedNode;
 import dev.parley.http.cli.shared.terminal.Aliases;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.ProgramArguments;
+import dev.parley.http.server.TestServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,20 +99,22 @@ final class AliasesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "docker run --env A=1",
-                "docker run --env=A",
-                "--env a,b docker --env c",
-                "--profile a,b docker --env c --profile d",
-                "server --instance 2"
+                "program --env A=1",
+                "program --env=A",
+                "--env a,b program --env c",
+                "--profile a,b program --env c --profile d",
+                "program --instance 2"
             })
     void runDoesNotTakeAProgramsOwnOption(String words) {
-        new CommandRun(Map.of(), "run orders " + words, new byte[0])
-                .assertFails(ExitCode.USAGE, "the program was not run");
+        try (var server = TestServer.start()) {
+            new CommandRun(server.port(), "run orders " + words, new byte[0])
+                    .assertFails(ExitCode.USAGE, "the program was not run");
+        }
     }
 
     @Test
     void runStillTakesAReleasedOptionAfterTheProgramWithAWarning() {
-        assertEquals(List.of(), warnings("run orders --env a --instance b -- docker --env c"));
+        assertEquals(List.of(), warnings("run orders --env a --instance b -- program --env c"));
         assertEquals(List.of(), warnings("run orders --env a --instance b server"));
         assertEquals(List.of("--profile", "--client"), warnings("run orders --env a,b server --profile c --client=d"));
     }
