@@ -15,21 +15,23 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** During a rolling upgrade, and while the format level is held, full limits must be decided exactly as version 1.4 decides them. */
 final class HeldLevelTest {
-    private static final int LEVEL_OF_1_4 = 22;
-
-    /** What the classes of version 1.4 compute for this test. The cells include the digest of the keys and the tree of all revisions. */
-    private static final String RESULT_OF_1_4 = "75681742c879ef4c037a0fe08d3b6a4c20e307f9a6853fbc18038860dff449d1";
-
-    private final TeamCluster cluster = new TeamCluster(LEVEL_OF_1_4, LEVEL_OF_1_4);
+    private TeamCluster cluster;
     private final MessageDigest seen = Sha256.begin();
     private int requests;
 
-    @Test
-    void fullLimitsLeadToTheOutcomesAndCellsOfTheRelease() {
+    /** @param ofRelease what the classes of version 1.4 compute here. The cells include the digest of the keys and the tree of revisions. */
+    @ParameterizedTest
+    @CsvSource({
+        "21, 73b45a709ba9284ea3ef93e433500a8be94a1801f2712f8aaf5e4b859738a9be",
+        "22, 75681742c879ef4c037a0fe08d3b6a4c20e307f9a6853fbc18038860dff449d1"
+    })
+    void fullLimitsLeadToTheOutcomesAndCellsOfTheRelease(int level, String ofRelease) {
+        cluster = new TeamCluster(level, level);
         cluster.operate(StateScript.put("large", "x".repeat(250_000)));
         cluster.closedReview("ann");
         cluster.finishedRollout("ann");
@@ -62,7 +64,7 @@ final class HeldLevelTest {
                 addCells();
             }
         }
-        assertEquals(RESULT_OF_1_4, Sha256.hex(seen));
+        assertEquals(ofRelease, Sha256.hex(seen));
     }
 
     private void send(String user, Command command) {
