@@ -100,7 +100,9 @@ final class RetryQueue {
             return;
         }
         backlog.addLast(event);
-        if (!keepsBacklog || backlog.size() > BACKLOG_MAX) {
+        // Without a backlog, an idle hook still gets one event, because only the result of a call reports the losses.
+        int room = keepsBacklog ? BACKLOG_MAX : waiting.isEmpty() ? 1 : 0;
+        if (backlog.size() > room) {
             backlog.removeFirst();
             missed.incrementAndGet();
         }

@@ -62,6 +62,18 @@ final class DeliveriesTest {
     }
 
     @Test
+    void withoutABacklogABurstLeavesOneEventWhoseCallReportsTheOthers() {
+        hooks(hook("a", "chat", 0));
+        RetryQueue line = deliveries.all(Scope.NODE).getFirst();
+        IntStream.rangeClosed(1, 3).forEach(i -> line.unlisted(new RetryQueue.Waiting(event(i), i), false));
+
+        assertTrue(line.offerFromBacklog());
+        assertEquals(2, line.takeMissed());
+        line.unlisted(new RetryQueue.Waiting(event(4), 4), false);
+        assertEquals(1, line.takeMissed());
+    }
+
+    @Test
     void retryAfterHoldsBothQueuesOfItsHookAndNoOtherHook() {
         hooks(hook("a", "chat", 0));
         offer(1);

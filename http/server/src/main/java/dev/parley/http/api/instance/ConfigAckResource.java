@@ -90,20 +90,17 @@ public final class ConfigAckResource implements Resource {
             return report;
         }
         try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), timeout).open(request.replica())) {
+            List<String> own = OwnLayers.presumed(
+                    request.caller(), read, Stream.of(report.scope().range()));
             String reason = mask.apply(
                     report.reason(),
                     request.caller(),
                     read,
-                    ReasonMask.layersAround(report.scope().text().utf8()),
+                    ReasonMask.withOwn(
+                            ReasonMask.layersAround(report.scope().text().utf8()), own),
                     List.of(report.revision()));
             return new ConfigCommand.ReportConfig(
-                    report.client(),
-                    report.scope(),
-                    report.revision(),
-                    report.applied(),
-                    reason,
-                    OwnLayers.presumed(
-                            request.caller(), read, Stream.of(report.scope().range())));
+                    report.client(), report.scope(), report.revision(), report.applied(), reason, own);
         }
     }
 

@@ -165,21 +165,23 @@ public final class ConfigTrialResource implements Resource {
                 .flatMap(path -> ReasonMask.layersAround(path.toString()).stream())
                 .distinct()
                 .toList();
+        List<String> own =
+                report.status() == TrialStatus.REJECTED && !report.reason().isEmpty()
+                        ? OwnLayers.presumed(
+                                request.caller(), read, rollout.paths().stream().map(KeyRange::single))
+                        : List.of();
         return new ReportTrial(
                 rollout.id(),
                 since,
                 name,
                 report.session(),
                 report.status(),
-                mask.apply(report.reason(), request.caller(), read, layers, List.of(since)),
+                mask.apply(report.reason(), request.caller(), read, ReasonMask.withOwn(layers, own), List.of(since)),
                 ClusterClock.ageMillis(read.view()),
                 report.status() == TrialStatus.LEFT
                         && PollHeaders.endsOrderly(request)
                         && TargetParts.areSupported(read.view()),
-                report.status() == TrialStatus.REJECTED && !report.reason().isEmpty()
-                        ? OwnLayers.presumed(
-                                request.caller(), read, rollout.paths().stream().map(KeyRange::single))
-                        : List.of());
+                own);
     }
 
     private static Answer response(Caller caller, OpenRead read, Rollout rollout, Report report) {

@@ -41,6 +41,12 @@ public record ReasonMask(SealingKeys keys) {
         return List.of(slash < 0 ? path : path.substring(0, slash + 1), LayerNames.SHARED + "/");
     }
 
+    /** Adds the reporter's own layers, unless they stand for the whole configuration, which is too much to open for each report. */
+    public static List<String> withOwn(List<String> layers, List<String> own) {
+        return Stream.concat(layers.stream(), own.stream().filter(layer -> !layer.isEmpty()))
+                .toList();
+    }
+
     /** @param revisions at which the client got its values. A roll-out that another canary has stopped is no longer in the newest state */
     public String apply(
             String reason, Caller caller, OpenRead read, Collection<String> prefixes, List<Long> revisions) {

@@ -34,6 +34,20 @@ final class MaskedReasonsTest {
                 .toString();
     }
 
+    @Test
+    void aReportOnASharedLayerMasksTheSecretsOfTheReportersOwnLayers() {
+        String orders =
+                enforced.user("own", "read config orders/*", "read secret orders/*", "read config application/*");
+        String report =
+                "{'client':'web-1','prefix':'application/prod/','revision':1,'status':'rejected','reason':'denied: blue-heron'}";
+
+        enforced.send("POST /v1/config-acks " + report.replace('\'', '"'), orders);
+
+        assertEquals(
+                "denied: ***",
+                enforced.done("GET /v1/config-acks").at("/items/0/reason").asText());
+    }
+
     private String rollOutSecret() {
         String plan = "{'changes':[{'path':'orders/prod/key','value':%s}],'stages':[{'percent':100,'for':'1h'}]}";
         return enforced.done("POST /v1/config-rollouts "
