@@ -13,10 +13,11 @@ import java.util.Optional;
 /**
  * Keeps what nearly every batch needs, so that it is not decoded from the tables again: the mode of access control, the users' permissions,
  * the guards, the quotas and the accounts of shares. The cache changes no outcome. Each change of a user, a role or the mode makes a new
- * {@link Access.State}, at which the permissions are forgotten. For the states of one log, on one thread.
+ * {@link Access.State}, at which the users are forgotten. For the states of one log, on one thread.
  */
 public final class ApplyCache {
     private final Map<String, Rights> byUser = new HashMap<>();
+    private final Map<String, Long> creations = new HashMap<>();
     private long since;
 
     private Optional<Access.State> lastState = Optional.empty();
@@ -72,15 +73,34 @@ public final class ApplyCache {
 
     /** @param state that of the map at this revision */
     Rights rightsOf(String user, MapView map, long revision, Access.State state) {
-        if (state.since() != since) {
-            byUser.clear();
-            since = state.since();
-        }
+        forgetUsersUnlessAt(state);
         Rights known = byUser.get(user);
         if (known == null) {
             known = Access.rights(map, user, revision);
             byUser.put(user, known);
         }
         return known;
+    }
+
+    /** Only users who exist are kept, because without access control a client can give any name. */
+    long creationOfUser(String user, MapView map, Access.State state) {
+        forgetUsersUnlessAt(state);
+        Long known = creations.get(user);
+        if (known != null) {
+            return known;
+        }
+        long creation = Access.creationOfUser(map, user);
+        if (creation != 0) {
+            creations.put(user, creation);
+        }
+        return creation;
+    }
+
+    private void forgetUsersUnlessAt(Access.State state) {
+        if (state.since() != since) {
+            byUser.clear();
+            creations.clear();
+            since = state.since();
+        }
     }
 }

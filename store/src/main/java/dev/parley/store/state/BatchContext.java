@@ -188,6 +188,11 @@ final class BatchContext {
         return cache.rightsOf(name, map, revision, access());
     }
 
+    /** See {@link Access#creationOfUser}. */
+    long creationOfUser(String name) {
+        return cache.creationOfUser(name, map, access());
+    }
+
     void accessChanged() {
         access = Optional.empty();
     }

@@ -144,7 +144,7 @@ public final class StateMachine {
     }
 
     private static Outcome decideOnce(BatchContext run, Submission submission, Idempotency request) {
-        RememberedAnswers.Slot slot = RememberedAnswers.slotOf(run.map(), run.formatLevel(), request.key());
+        RememberedAnswers.Slot slot = RememberedAnswers.slotOf(run.formatLevel(), request.key(), run::creationOfUser);
         Optional<Outcome> recalled = RememberedAnswers.recall(run.map(), slot, request);
         if (recalled.isPresent()) {
             return recalled.get();
@@ -152,7 +152,7 @@ public final class StateMachine {
         long usersAsOf = run.access().since();
         Outcome outcome = decide(run, submission);
         if (run.access().since() != usersAsOf) { // the command may have created or deleted its own user
-            slot = RememberedAnswers.slotOf(run.map(), run.formatLevel(), request.key());
+            slot = RememberedAnswers.slotOf(run.formatLevel(), request.key(), run::creationOfUser);
         }
         var answer = new RememberedAnswers.Answer(request.fingerprint(), run.revision(), outcome);
         if (run.hasShares()) {

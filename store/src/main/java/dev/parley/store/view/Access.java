@@ -6,6 +6,7 @@ import dev.parley.store.access.Permission;
 import dev.parley.store.access.Permissions;
 import dev.parley.store.access.Rights;
 import dev.parley.store.access.UserBinding;
+import dev.parley.store.access.UserName;
 import dev.parley.store.command.AccessCommand;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.Submission;
@@ -145,6 +146,15 @@ public final class Access {
 
     public static Optional<User> user(MapView view, String name, long revision) {
         return find(view, Family.USER, name, revision).map(User.class::cast);
+    }
+
+    /** The revision that created the user who now has this name; 0 if there is no such user. */
+    public static long creationOfUser(MapView view, String name) {
+        return UserName.isValid(name)
+                ? view.liveAt(Keyspace.ACCESS, Family.USER.keyOf(name), Long.MAX_VALUE)
+                        .map(Version.Live::createRevision)
+                        .orElse(0L)
+                : 0;
     }
 
     public static Optional<Role> role(MapView view, String name, long revision) {

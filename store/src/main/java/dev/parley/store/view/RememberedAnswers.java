@@ -1,6 +1,5 @@
 package dev.parley.store.view;
 
-import dev.parley.store.access.UserName;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.OutcomeCodec;
@@ -12,13 +11,12 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.CountedLimit.Unit;
 import dev.parley.store.data.Holding;
-import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.StateMap;
 import dev.parley.store.data.SystemKeys;
-import dev.parley.store.data.Version;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /**
  * Answers given under an Idempotency-Key. Every answer that apply decides is remembered, a refusal too: the same
@@ -97,13 +95,12 @@ public final class RememberedAnswers {
 
     /** Whether a request under this Idempotency-Key was answered, as far as the view reaches. */
     public static boolean has(MapView view, String idempotencyKey) {
-        return stored(view, slotOf(view, ClusterState.formatLevel(view), idempotencyKey))
-                .isPresent();
+        return stored(view, slotOf(view, idempotencyKey)).isPresent();
     }
 
     /** The first answer, or the refusal of a key used for something else; empty when the key is new. */
     public static Optional<Outcome> find(MapView view, Idempotency request) {
-        return recall(view, slotOf(view, ClusterState.formatLevel(view), request.key()), request);
+        return recall(view, slotOf(view, request.key()), request);
     }
 
     /** As {@link #find}. No answer is past its time, because only a tick advances the age, and that tick forgets the expired ones. */
@@ -127,17 +124,15 @@ public final class RememberedAnswers {
                 .filter(answer -> answer.revision() >= slot.creationOfUser());
     }
 
-    public static Slot slotOf(MapView view, int formatLevel, String key) {
-        long creationOfUser = creationOfUser(view, formatLevel, key);
-        return new Slot(key, creationOfUser, cellOf(key, creationOfUser));
+    private static Slot slotOf(MapView view, String key) {
+        return slotOf(ClusterState.formatLevel(view), key, user -> Access.creationOfUser(view, user));
     }
 
-    private static long creationOfUser(MapView view, int formatLevel, String key) {
-        return Submission.userIn(key)
-                .filter(user -> formatLevel >= EntryCodec.LEVEL_OF_PLANS && UserName.isValid(user))
-                .flatMap(user -> view.liveAt(Keyspace.ACCESS, Access.Family.USER.keyOf(user), Long.MAX_VALUE))
-                .map(Version.Live::createRevision)
-                .orElse(0L);
+    /** @param creations as {@link Access#creationOfUser} */
+    public static Slot slotOf(int formatLevel, String key, ToLongFunction<String> creations) {
+        Optional<String> user = formatLevel >= EntryCodec.LEVEL_OF_PLANS ? Submission.userIn(key) : Optional.empty();
+        long creationOfUser = user.isPresent() ? creations.applyAsLong(user.get()) : 0;
+        return new Slot(key, creationOfUser, cellOf(key, creationOfUser));
     }
 
     private static Bytes cellOf(String key, long creationOfUser) {
