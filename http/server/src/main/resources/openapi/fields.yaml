@@ -160,6 +160,8 @@ schemas:
     id: The id of the lease
     ttl: The time to live, 1s to 24h
     remaining: The time until the lease expires, which can be up to 5 s out of date
+    owner: The user who created the lease, followed by " (deleted)" once that user is deleted; missing unless the caller may read that user
+    locks: The locks, semaphores and elections that the lease holds or waits for, as far as the caller may read them
     keys: The keys that are attached to the lease
   WatchList:
     count: The number of open watches
@@ -966,6 +968,7 @@ schemas:
     total_bytes: The size of the disk, in bytes
   Load:
     node: The name of the node
+    evicting_limits: The limits that drop older items instead of refusing
     table_bytes: The size of the node's tables, in bytes
     disk: The space on the node's disk
     until: When the last interval ended
@@ -989,7 +992,25 @@ schemas:
     used: How much is in use
     max: The maximum, without the reserve
     remedy: How to make room
+    when_full: refuses; evicts, if an older item is lost; or rotates, for a history that every cluster fills in time
+    release: The kind of a user's holdings whose release makes room
     holders: The three users who hold the most, largest first, as far as the caller may read those users
+  HoldingList:
+    user: The name of the user
+    exists: Whether a user of this name exists now
+    revision: The revision that was read
+    holdings: One entry for each kind of item and each owner
+  Holding:
+    kind: The name of the limit toward which the items count
+    owner: The user, followed by " (deleted)" for what deleted users of this name have left
+    count: The number of items
+    names: Up to ten of the items that the caller may read; empty for leases and for kinds that are not releasable
+    releasable: Whether a DELETE of the holdings can end this kind
+  HoldingsReleased:
+    released: The number of items that this request has ended
+    changed: The number of processes or hooks that stay because they changed during the request
+    more: Whether the user holds further items of this kind
+    next: The value of the parameter after for the next request
   LimitHolder:
     user: The name of the user, followed by " (deleted)" for what a deleted user has left
     used: How much the user holds

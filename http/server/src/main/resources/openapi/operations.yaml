@@ -64,7 +64,7 @@ leases:
   POST /v1/leases/<id>:keepalive:
     {id: renewLease, does: Renew a lease, needs: "The owner of the lease needs no permission; other users need `manage key *`.", ask: "/v1/leases/1:keepalive", query: [timeout], 200: Lease}
   GET /v1/leases:
-    {id: listLeases, does: List the leases, query: [page, read], 200: LeasePage}
+    {id: listLeases, does: List the leases, needs: "Selecting another user as the owner needs `read access` on that user.", query: [page, owner, read], 200: LeasePage}
   DELETE /v1/leases/<id>:
     {id: endLease, does: Revoke a lease, needs: "The owner of the lease needs no permission; other users need `manage key *`.", ask: /v1/leases/1, query: [timeout], 204: none}
 
@@ -415,6 +415,10 @@ access:
     {id: putUser, does: Create or change a user, ask: /v1/access/users/orders, query: [timeout], body: UserWish, example: {roles: [app-orders]}, 200: UserStored, 201: UserStored}
   GET /v1/access/users/<name>:
     {id: getUser, does: Show a user, ask: /v1/access/users/orders, query: [read], 200: User}
+  GET /v1/access/users/<name>/holdings:
+    {id: listHoldings, does: List what a user holds, needs: "Listing another user's holdings needs `read access` on that user.", ask: /v1/access/users/orders/holdings, query: [read], 200: HoldingList}
+  DELETE /v1/access/users/<name>/holdings:
+    {id: releaseHoldings, does: End one page of what a user holds, needs: "The caller also needs the permissions to end each item.", ask: "/v1/access/users/orders/holdings?kind=leases", query: [kind, deleted, after, timeout], 200: HoldingsReleased}
   GET /v1/access/users:
     {id: listUsers, does: List the users, query: [read], 200: UserList}
   POST /v1/access/tokens:

@@ -39,6 +39,7 @@ parameters:
   consistency: [text, "linearizable (default), or stale to read this node's copy, which may lag"]
   contains: [text, "Return only keys whose name or value contains this text"]
   count_only: [boolean, "Return only the number of keys"]
+  deleted: [boolean, "Select only what deleted users of this name have left"]
   delimiter: [text, "Group the keys that share a prefix up to this delimiter into one item"]
   end: [text, "The end of the range, exclusive"]
   dry_run: [boolean, "Check the change without making it; this needs only read permission"]
@@ -53,12 +54,14 @@ parameters:
   initial: [boolean, "Send the current state first"]
   key: [text, "Select only this key"]
   keys_only: [boolean, "Omit the values"]
+  kind: [text, "What to end: leases, tokens, processes, hooks or group-members"]
   lease: [text, "Attach the key to this lease"]
   limit: [integer, "The maximum number of items on a page, 1 to 1,000"]
   lines: [integer, "How many recent lines to send first"]
   min_revision: [integer, Wait until this node has applied this revision]
   node: [text, "Select only this node"]
   of: [integer, "Use the Merkle tree as it was at this revision"]
+  owner: [text, "Select only the items of this user, and of deleted users of this name"]
   path: [text, "Select only this entry"]
   permission: [text, "The permission to check, such as read key orders/*"]
   pointer: [text, "Return only the part of the value that this JSON Pointer selects, such as /users/0/password"]
@@ -174,7 +177,7 @@ schemas:
   OperationDone: {(put): Written, (get): KeyRead, (delete): RangeDeleted, (range): RangeRead}
   Quota: {name: text, (keys): integer, (bytes): integer, keys_used: integer, bytes_used: integer, (counting): boolean, revision: integer}
   QuotaStored: {name: text, (keys): integer, (bytes): integer, revision: integer}
-  Lease: {id: text, ttl: duration, (remaining): duration, (keys): [text], (filtered): boolean}
+  Lease: {id: text, ttl: duration, (remaining): duration, (owner): text, (locks): [text], (keys): [text], (filtered): boolean}
   WatchList: {count: integer, items: [Watch]}
   KeysDeleted: {deleted: integer, revision: integer, (split): integer}
   QuotaWish: {(keys): integer, (bytes): integer}
@@ -354,9 +357,9 @@ schemas:
   DiskShortage: {directory: text, free_bytes: integer, reserve_bytes: integer}
   Member: {id: text, (incarnation): text, url: text, (version): text, state: text, (voter): boolean, (applied_revision): integer, labels: {"*": text}, (since): time, store: text, format_level: integer, durable_index: integer, (disk_io): DiskIo, (chat): ChatCopy}
   DiskSpace: {free_bytes: integer, total_bytes: integer}
-  LimitUsage: {limit: text, scope: text, used: integer, max: integer, remedy: text, (holders): [LimitHolder]}
+  LimitUsage: {limit: text, scope: text, used: integer, max: integer, remedy: text, (when_full): text, (release): text, (holders): [LimitHolder]}
   LimitHolder: {user: text, used: integer}
-  Load: {node: text, table_bytes: integer, (disk): DiskSpace, until: time, interval_seconds: integer, requests: [integer], latency_micros: [integer], revisions: [integer], log_bytes: [integer], heap_bytes: [integer], (limits): [LimitUsage], (turns): TurnUsage}
+  Load: {node: text, table_bytes: integer, (disk): DiskSpace, until: time, interval_seconds: integer, requests: [integer], latency_micros: [integer], revisions: [integer], log_bytes: [integer], heap_bytes: [integer], (limits): [LimitUsage], (evicting_limits): [LimitUsage], (turns): TurnUsage}
   TurnUsage: {waited_millis: integer, refused: integer, worked_millis: integer, heaviest: text, heaviest_millis: integer}
   Event: {id: text, scope: text, category: text, name: text, node: text, at: time, stamp: integer, (revision): integer, correlation_id: text, data: json, text: text}
   Hook: {id: text, event: text, url: text, priority: integer, revision: integer, (prefix): text, (profiles): [text], (format): text, (console_url): text, (url_hidden): boolean, (warning): text, (user): text, (silent): text, (last_result): HookResult, (backlog): integer, (missed_events): integer, (last_missed_at): time}
@@ -391,6 +394,9 @@ schemas:
   RoleStored: {revision: integer, (warnings): [text]}
   UserStored: {revision: integer, (warnings): [text]}
   Role: {name: text, permissions: [text], revision: integer}
+  HoldingList: {user: text, exists: boolean, revision: integer, holdings: [Holding]}
+  Holding: {kind: text, owner: text, count: integer, names: [text], releasable: boolean}
+  HoldingsReleased: {released: integer, changed: integer, more: boolean, next: text or null}
   User: {name: text, roles: [text], has_password: boolean, (issuer): text, (claims): {"*": text}, (subject): text, revision: integer}
   RoleWish: {permissions: [text]}
   RoleList: {roles: [Role], revision: integer}

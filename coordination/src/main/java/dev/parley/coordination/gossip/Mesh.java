@@ -7,6 +7,7 @@ import dev.parley.store.turns.Mutex;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -161,6 +162,22 @@ public final class Mesh implements AutoCloseable {
      */
     public boolean send(String node, int service, Priority priority, Bytes content) {
         return offer(node, priority, new Frame.Letter(service, content).encode());
+    }
+
+    /**
+     * As {@link #send}, for the parts of something that can be larger than what may wait for a connection. Either all parts are queued
+     * or none, and each is encoded only when it is sent.
+     *
+     * @param parts not empty; none may exceed {@link LinkType#MESSAGE_BYTES_MAX} when it is encoded
+     * @param partBytes the size of the largest part
+     */
+    public <T> boolean sendInParts(
+            String node, int service, Priority priority, List<T> parts, Function<T, Bytes> encode, int partBytes) {
+        Map<LinkType, PeerLink> lanes = links.get(node);
+        Iterator<byte[]> messages = parts.stream()
+                .map(part -> new Frame.Letter(service, encode.apply(part)).encode())
+                .iterator();
+        return lanes != null && lanes.get(priority.lane()).offer(priority, messages, partBytes);
     }
 
     /**

@@ -3,6 +3,8 @@ package dev.parley.coordination.gossip;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumMap;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.Condition;
@@ -10,9 +12,12 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /** What waits to be sent on one connection. Takes nothing while there is none, and nothing beyond its bounds. Any thread. */
 final class Outbox {
+    /** Messages that leave one after the other, and count as one message of the given size. */
+    private record Series(Iterator<byte[]> messages, int bytes) {}
+
     private final int messagesMax;
     private final int bytesMax;
-    private final Map<Priority, Deque<byte[]>> waiting = new EnumMap<>(Priority.class);
+    private final Map<Priority, Deque<Series>> waiting = new EnumMap<>(Priority.class);
 
     /** Not a monitor: the JVM wakes a virtual thread from a monitor by way of another thread, which would delay every read index. */
     private final ReentrantLock lock = new ReentrantLock();
@@ -61,14 +66,24 @@ final class Outbox {
 
     /** @return false when it was not taken */
     boolean offer(Priority priority, byte[] message) {
+        return offer(priority, List.of(message).iterator(), message.length);
+    }
+
+    /**
+     * Takes all of the messages or none. Each is produced only when its turn comes, so together they can be larger than the outbox.
+     *
+     * @param series has at least one message
+     * @param size what the series takes of the heap while it waits
+     */
+    boolean offer(Priority priority, Iterator<byte[]> series, int size) {
         lock.lock();
         try {
-            if (!open || messages == messagesMax || messages > 0 && bytes + message.length > bytesMax) {
+            if (!open || messages == messagesMax || messages > 0 && bytes + size > bytesMax) {
                 return false;
             }
-            waiting.computeIfAbsent(priority, none -> new ArrayDeque<>()).add(message);
+            waiting.computeIfAbsent(priority, none -> new ArrayDeque<>()).add(new Series(series, size));
             messages++;
-            bytes += message.length;
+            bytes += size;
             changed.signalAll();
             return true;
         } finally {
@@ -109,12 +124,16 @@ final class Outbox {
                 changed.await();
             }
             isWireFree = false;
-            for (Deque<byte[]> queue : waiting.values()) {
-                byte[] first = queue.poll();
+            for (Deque<Series> queue : waiting.values()) {
+                Series first = queue.peek();
                 if (first != null) {
-                    messages--;
-                    bytes -= first.length;
-                    return Optional.of(first);
+                    byte[] message = first.messages().next();
+                    if (!first.messages().hasNext()) {
+                        queue.remove();
+                        messages--;
+                        bytes -= first.bytes();
+                    }
+                    return Optional.of(message);
                 }
             }
             return Optional.empty();

@@ -2,6 +2,7 @@ package dev.parley.coordination.gossip;
 
 import dev.parley.store.data.Malformed;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -60,6 +61,11 @@ final class PeerLink implements AutoCloseable {
     /** @return false when the message was not taken */
     boolean offer(Priority priority, byte[] message) {
         return session.get().outbox.offer(priority, message);
+    }
+
+    /** See {@link Outbox#offer(Priority, Iterator, int)}. */
+    boolean offer(Priority priority, Iterator<byte[]> series, int size) {
+        return session.get().outbox.offer(priority, series, size);
     }
 
     /** As {@link #offer}, but an idle link sends the message on the calling thread, which does not wait for the network. */

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.store.data.MemoryBudget;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -100,5 +101,20 @@ class OutboxTest {
         lending.returnWire();
         assertFalse(lending.borrowWire(), "a message is waiting, or being sent");
         assertEquals(7, taken.get(1, TimeUnit.MINUTES).orElseThrow()[0]);
+    }
+
+    @Test
+    void aSeriesLargerThanTheOutboxLeavesWholeAndBeforeLaterMessages() throws InterruptedException {
+        outbox.open();
+        assertTrue(outbox.offer(
+                Priority.CONTROL, List.of(message(90), message(89), message(88)).iterator(), 90));
+        assertTrue(outbox.offer(Priority.CONTROL, message(1)));
+        assertEquals(90, outbox.take().orElseThrow().length);
+        assertTrue(outbox.offer(Priority.PROBE, message(2)));
+        for (int size : List.of(2, 89, 88, 1)) {
+            assertEquals(size, outbox.take().orElseThrow().length);
+        }
+        assertTrue(outbox.offer(Priority.DATA, message(1)));
+        assertTrue(outbox.offer(Priority.DATA, message(99)), "the series has given its room back");
     }
 }

@@ -76,7 +76,6 @@ public enum CountedLimit {
     ROOMS(Scope.CLUSTER, 1_000, 50, "delete unused chat rooms; GET /v1/chat/rooms?all=true lists them all"),
     CHANNEL_DELETIONS(Scope.CLUSTER, 5_000, 250, "start or remove the members that are down"),
     ROOM_DELETIONS(Scope.CLUSTER, 5_000, 250, "start or remove the members that are down"),
-    GROUP_MEMBERS(Scope.NODE, 10_000, 0, "let clients join through other nodes"),
     // The heap sets the first maximum, and the size of a message between nodes the second.
     ABSENT_INSTANCE_BYTES(
             Scope.NODE,
@@ -92,9 +91,27 @@ public enum CountedLimit {
             14 << 20,
             0,
             "spread the instances over more nodes, or give them fewer labels"),
-    CHAT_CLIENTS(Scope.NODE, 5_000, 0, "spread the clients over more nodes"),
+    GROUP_MEMBERS(Scope.NODE, 10_000, 500, "remove unused members, or let clients join through other nodes"),
+    CHAT_CLIENTS(Scope.NODE, 5_000, 250, "spread the clients over more nodes"),
+    WAITING_CHANGES(Scope.NODE, 1_000, 50, "combine changes of the configuration into releases"),
+    // The node's heap or open files can lower the following limits, so their reserves are those of Reserve.within.
+    GROUP_MEMBER_BYTES(
+            Scope.NODE,
+            Unit.BYTES,
+            WhenFull.REFUSES,
+            3 << 20,
+            0,
+            "remove unused members, give members less data, or let clients join through other nodes"),
     CONNECTIONS(Scope.NODE, 20_000, 0, "spread the clients over more nodes"),
-    // Only the node's heap and its operating system bound these two.
+    // Only the node's heap and its operating system bound the rest.
+    USED_TICKETS(Scope.NODE, Integer.MAX_VALUE, 0, "let browsers reconnect less often"),
+    BODY_BYTES(
+            Scope.NODE,
+            Unit.BYTES,
+            WhenFull.REFUSES,
+            Integer.MAX_VALUE,
+            0,
+            "send fewer large requests at once, or give the node more memory"),
     CONNECTION_BYTES(
             Scope.NODE, Unit.BYTES, WhenFull.REFUSES, Integer.MAX_VALUE, 0, "give the node more memory, or add nodes"),
     DESCRIPTORS(

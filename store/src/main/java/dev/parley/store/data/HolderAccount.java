@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * How much each user holds of one limit that a node keeps in memory. The account has an entry only while a user holds something, so the
@@ -43,6 +44,12 @@ public final class HolderAccount {
             add(claimant.user(), amount);
         }
         return shortage;
+    }
+
+    /** Returns an idempotent action that gives back an amount which has been counted. */
+    public Runnable release(String user, long amount) {
+        var unreleased = new AtomicLong(amount);
+        return () -> add(user, -unreleased.getAndSet(0));
     }
 
     public synchronized long of(String user) {

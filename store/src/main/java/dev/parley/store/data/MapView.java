@@ -55,6 +55,11 @@ public interface MapView {
     /** Visits the cells whose name starts with {@code prefix}, in name order. */
     void cells(Bytes prefix, CellVisitor visitor);
 
+    /** As {@link #cells}, for the names after {@code after}, which has the prefix too. The tables seek there instead of scanning. */
+    default void cellsAfter(Bytes prefix, Bytes after, CellVisitor visitor) {
+        cells(prefix, (name, content) -> name.compareTo(after) <= 0 || visitor.visit(name, content));
+    }
+
     /** Called for each entry of a scan. */
     @FunctionalInterface
     interface Visitor {

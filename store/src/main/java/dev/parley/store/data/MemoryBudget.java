@@ -74,8 +74,8 @@ public enum MemoryBudget {
     /** Chat history that is being sent to clients that have just connected. */
     CHAT_CATCH_UP(3, 5),
 
-    /** Group members; a third for each node through which they joined. */
-    GROUP_MEMBERS(9),
+    /** Group members; a third for each node through which they joined. A larger heap has room for the reserve above 3 MiB a node. */
+    GROUP_MEMBERS(9, 9, 3, 12),
 
     /** Messages that wait to be sent to other nodes; a quarter for each of the two links to each of two peers. */
     PEER_OUTBOXES(8, 16),

@@ -47,4 +47,9 @@ public interface ReadThrough extends MapView {
     default void cells(Bytes prefix, CellVisitor visitor) {
         source().cells(prefix, visitor);
     }
+
+    @Override
+    default void cellsAfter(Bytes prefix, Bytes after, CellVisitor visitor) {
+        source().cellsAfter(prefix, after, visitor);
+    }
 }

@@ -21,7 +21,7 @@ public sealed interface Reserve {
     }
 
     /** For a limit of which this node's heap or open files allow only {@code capacity}. */
-    static Reserve within(CountedLimit limit, long capacity) {
+    static Within within(CountedLimit limit, long capacity) {
         return new Within(limit, capacity);
     }
 
@@ -64,12 +64,17 @@ public sealed interface Reserve {
     record Within(CountedLimit limit, long capacity) implements Reserve {
         @Override
         public long max() {
-            return Math.min(limit.max(), capacity - capacity / 10);
+            return Math.min(fixedMax(), capacity - capacity / 10);
         }
 
         /** The most that can exist. */
         public long ceiling() {
-            return Math.min(capacity, limit.max() * 13L / 10);
+            return Math.min(capacity, fixedMax() * 13 / 10);
+        }
+
+        /** The table of limits has the largest integer where only the node's resources set a maximum. */
+        private long fixedMax() {
+            return limit.max() == Integer.MAX_VALUE ? Long.MAX_VALUE / 13 : limit.max();
         }
 
         @Override
@@ -78,7 +83,7 @@ public sealed interface Reserve {
                 return ceiling();
             }
             if (claimant.user().isEmpty()) {
-                return Math.min(limit.max(), capacity);
+                return Math.min(fixedMax(), capacity);
             }
             return Math.max(max(), max() + (ceiling() - max()) * 2 / 3 - held);
         }

@@ -30,6 +30,8 @@ final class PendingRequest {
     private final Consumer<Result> whenKnown;
     private final AtomicBoolean answered = new AtomicBoolean();
 
+    private volatile Runnable release = () -> {};
+
     /** @param encoded the submission as a batch holds it */
     PendingRequest(Submission submission, EncodedSubmission encoded, long deadlineNanos, Consumer<Result> whenKnown) {
         this.source = new Source(submission.user(), Turns.party());
@@ -59,8 +61,17 @@ final class PendingRequest {
         return answered.get();
     }
 
+    /** Runs an idempotent action once the request is answered. A request has at most one such action. */
+    void releaseWhenAnswered(Runnable action) {
+        release = action;
+        if (answered()) {
+            action.run();
+        }
+    }
+
     void answer(Result result) {
         if (answered.compareAndSet(false, true)) {
+            release.run();
             whenKnown.accept(result);
         }
     }

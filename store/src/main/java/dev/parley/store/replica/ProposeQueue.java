@@ -31,6 +31,7 @@ final class ProposeQueue {
     private final FairQueue ordinary;
     private final int entryBytesMax;
     private final StateStore store;
+    private final LeaseAdmission leases = new LeaseAdmission(LeaseAdmission.FITTING);
     private final LogQuota quota;
 
     /** Whether urgent commands left no room for the next ordinary one, which then goes first once so that it cannot starve. */
@@ -75,10 +76,8 @@ final class ProposeQueue {
         if (command instanceof ClientCommand && quota.refusesClients()) {
             return Optional.of(Refusal.LOG_FULL);
         }
-        if (!LeaseAdmission.hasRoom(request.submission(), store.map())) {
-            return Optional.of(Refusal.LEASES_FULL);
-        }
-        return hasRoom(command) ? offer(request) : Optional.of(Refusal.DISK_FULL);
+        return leases.admit(
+                request, store.map(), () -> hasRoom(command) ? offer(request) : Optional.of(Refusal.DISK_FULL));
     }
 
     /**

@@ -185,6 +185,8 @@ public interface Replica {
         LOG_FULL,
         /** The command would create a lease, and this node's heap has no room for another one. */
         LEASES_FULL,
+        /** The command would create a lease, and the remaining room is reserved for users who hold fewer. */
+        LEASE_SHARE_USED,
         /** The disk is nearly full, and the command takes space. */
         DISK_FULL,
         /** An external ZooKeeper's hard quota has no room for the entry. */

@@ -167,4 +167,10 @@ final class LayeredMap implements MapView {
         byte[] from = EncodedKeys.cell(prefix);
         new CellScan(layers, from, EncodedKeys.endOfPrefix(from)).run(visitor);
     }
+
+    @Override
+    public void cellsAfter(Bytes prefix, Bytes after, CellVisitor visitor) {
+        new CellScan(layers, EncodedKeys.cell(after), EncodedKeys.endOfPrefix(EncodedKeys.cell(prefix)))
+                .run((name, content) -> name.equals(after) || visitor.visit(name, content));
+    }
 }

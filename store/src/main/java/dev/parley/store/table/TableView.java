@@ -165,6 +165,14 @@ final class TableView implements StateView {
     }
 
     @Override
+    public void cellsAfter(Bytes prefix, Bytes after, CellVisitor visitor) {
+        read(tables -> {
+            tables.cellsAfter(prefix, after, visitor);
+            return true;
+        });
+    }
+
+    @Override
     public void close() {
         if (closed.compareAndSet(false, true)) {
             layers.release();

@@ -274,6 +274,17 @@ public final class Access {
         return view.cell(SystemKeys.owner(kind.text(), name)).map(Bytes::utf8);
     }
 
+    /** The names of the processes or hooks of some owners, in order. */
+    public static List<String> ownedBy(MapView view, AccessKind kind, Predicate<String> isOwner) {
+        Bytes prefix = SystemKeys.owner(kind.text(), "");
+        List<String> names = new ArrayList<>();
+        view.cells(
+                prefix,
+                (cell, owner) ->
+                        !isOwner.test(owner.utf8()) || names.add(cell.utf8().substring(prefix.size())));
+        return names;
+    }
+
     /** Whether a process or a hook belongs to a user who is there. What belongs to nobody may do nothing while rights are enforced. */
     public static boolean isOwned(MapView view, AccessKind kind, String name, long revision) {
         return ownerOf(view, kind, name)

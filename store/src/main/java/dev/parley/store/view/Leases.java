@@ -88,6 +88,25 @@ public final class Leases {
                 (name, content) -> visitor.test(decode(SystemKeys.numberOf(SystemKeys.LEASES, name), content)));
     }
 
+    /** As {@link #visit}, for the leases whose ids come after this one as unsigned numbers. */
+    public static void visitAfter(MapView view, long after, Predicate<Lease> visitor) {
+        view.cellsAfter(
+                SystemKeys.LEASES,
+                SystemKeys.lease(after),
+                (name, content) -> visitor.test(decode(SystemKeys.numberOf(SystemKeys.LEASES, name), content)));
+    }
+
+    /** As {@link #visitAfter}, for the leases of some owners. */
+    public static void visitOwned(MapView view, long after, Predicate<String> isOwner, Predicate<Lease> visitor) {
+        view.cellsAfter(
+                SystemKeys.LEASE_OWNERS,
+                SystemKeys.leaseOwner(after),
+                (name, owner) -> !isOwner.test(owner.utf8())
+                        || find(view, SystemKeys.numberOf(SystemKeys.LEASE_OWNERS, name))
+                                .map(visitor::test)
+                                .orElse(true));
+    }
+
     /** The keys that die with it, in their order; at most {@link Limits#KEYS_PER_LEASE_MAX}. */
     public static List<Key> keys(MapView view, long id) {
         List<Key> keys = new ArrayList<>();

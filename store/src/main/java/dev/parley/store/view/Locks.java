@@ -160,7 +160,7 @@ public final class Locks {
     }
 
     /** What a lease holds or waits for, once for each claim. */
-    static List<LockName> claimedBy(MapView view, long lease) {
+    public static List<LockName> claimedBy(MapView view, long lease) {
         List<LockName> names = new ArrayList<>();
         view.cells(SystemKeys.claims(lease), (cell, content) -> names.add(LockName.read(new BinaryReader(content))));
         return names;

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -23,6 +24,8 @@ import java.util.stream.Collectors;
  */
 public final class Ownership {
     private static final String RETIRED = " (deleted)";
+
+    private static final Pattern CREATION = Pattern.compile("#\\d+$");
 
     private Ownership() {}
 
@@ -43,8 +46,13 @@ public final class Ownership {
 
     /** The name of the user with this identity, or an empty string if that user has been deleted. */
     public static String userOf(MapView view, String identity, long revision) {
-        String user = identity.replaceFirst("#\\d+$", "");
+        String user = nameOfIdentity(identity);
         return identity(view, user, revision).equals(identity) ? user : "";
+    }
+
+    /** The name in an {@linkplain #identity identity}, whether or not that user still exists. */
+    public static String nameOfIdentity(String identity) {
+        return CREATION.matcher(identity).replaceFirst("");
     }
 
     /** Whether an owner that was stored outside the agreed state is this identity, or is its name from before there were identities. */

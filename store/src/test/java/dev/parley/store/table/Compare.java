@@ -46,10 +46,20 @@ final class Compare {
     static void cells(MapView expected, MapView actual, TableScript script, String what) {
         assertEquals(cells(expected, ""), cells(actual, ""), what);
         assertEquals(cells(expected, "cell/1"), cells(actual, "cell/1"), what);
+        for (String after : List.of("cell/1", "cell/12", "cell/1a")) {
+            assertEquals(cellsAfter(expected, after), cellsAfter(actual, after), what);
+        }
         for (int number = 0; number < script.keys(); number++) {
             Bytes name = Bytes.utf8("cell/" + number);
             assertEquals(expected.cell(name), actual.cell(name), what);
         }
+    }
+
+    private static List<Bytes> cellsAfter(MapView view, String after) {
+        List<Bytes> found = new ArrayList<>();
+        view.cellsAfter(
+                Bytes.utf8("cell/1"), Bytes.utf8(after), (name, content) -> found.add(name) && found.add(content));
+        return found;
     }
 
     static void someReads(

@@ -1,19 +1,24 @@
 package dev.parley.coordination.config.queue;
 
+import dev.parley.store.data.Claimant;
+import dev.parley.store.data.CountedLimit;
+import dev.parley.store.data.HolderAccount;
+import dev.parley.store.data.Holding;
+import dev.parley.store.data.Reserve;
 import dev.parley.store.replica.Replica;
+import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** One node's queue of configuration changes. Thread-safe. */
 public final class ChangeQueue {
-    static final int WAITING_MAX = 1_000;
+    static final Reserve WAITING = Reserve.above(CountedLimit.WAITING_CHANGES);
 
     final LocalChangeOrder local;
     final ClusterChangeOrder cluster;
     final AbsentVoters absentVoters;
-    final Semaphore waitingRoom = new Semaphore(WAITING_MAX);
+    final HolderAccount waiting = new HolderAccount();
     final LongSupplier nanos;
 
     /** @param unreachable the members that do not answer this node's probes */
@@ -28,7 +33,20 @@ public final class ChangeQueue {
      * @param latestStart the time after which the change no longer waits or tries again
      * @param beforeWait runs before each wait, and may refuse the change by throwing
      */
-    public ChangeTurn newTurn(ChangedPaths paths, long latestStart, Runnable beforeWait) {
-        return new ChangeTurn(this, paths, latestStart, beforeWait);
+    public ChangeTurn newTurn(Claimant claimant, ChangedPaths paths, long latestStart, Runnable beforeWait) {
+        return new ChangeTurn(this, claimant, paths, latestStart, beforeWait);
+    }
+
+    public long waitingCount() {
+        return waiting.total();
+    }
+
+    public List<Holding> largestHolders() {
+        return waiting.largestUsers();
+    }
+
+    /** How many changes may wait for one service, which must leave room in the queue for the others. */
+    static long aheadMax(Claimant claimant, long held) {
+        return WAITING.maxFor(claimant, held + 1) / 2;
     }
 }

@@ -3,6 +3,8 @@ package dev.parley.coordination.config.queue;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.ComputedChange;
 import dev.parley.store.config.ChangeFootprint;
+import dev.parley.store.data.Claimant;
+import dev.parley.store.data.Shortage;
 import dev.parley.store.replica.Replica.Refusal;
 import dev.parley.store.view.ConfigProposal;
 import java.time.Duration;
@@ -19,17 +21,20 @@ public final class ChangeTurn implements AutoCloseable {
     private static final int ATTEMPTS_PER_TURN = 4;
 
     private final ChangeQueue queue;
+    private final Claimant claimant;
     private final ChangedPaths paths;
     private final long latestStart;
     private final Runnable beforeWait;
     private LocalChangeOrder.@Nullable Place place;
     private OptionalLong reservation = OptionalLong.empty();
     private OptionalLong attemptStart = OptionalLong.empty();
+    private Optional<Shortage> shortage = Optional.empty();
     private long end;
     private long proposal;
 
-    ChangeTurn(ChangeQueue queue, ChangedPaths paths, long latestStart, Runnable beforeWait) {
+    ChangeTurn(ChangeQueue queue, Claimant claimant, ChangedPaths paths, long latestStart, Runnable beforeWait) {
         this.queue = queue;
+        this.claimant = claimant;
         this.paths = paths;
         this.latestStart = latestStart;
         this.beforeWait = beforeWait;
@@ -44,6 +49,11 @@ public final class ChangeTurn implements AutoCloseable {
         Optional<Refusal> refusal = attemptStart.isEmpty() ? acquire(footprint, LENGTH_MIN) : reacquire(footprint);
         attemptStart = OptionalLong.of(now());
         return refusal;
+    }
+
+    /** Why this node's queue had no room, if that was the reason for a refusal. */
+    public Optional<Shortage> shortage() {
+        return shortage;
     }
 
     private Optional<Refusal> reacquire(ChangeFootprint footprint) {
@@ -62,9 +72,13 @@ public final class ChangeTurn implements AutoCloseable {
     }
 
     private Optional<Refusal> acquire(ChangeFootprint footprint, Duration length) {
-        LocalChangeOrder.Place own =
-                place != null ? place : queue.local.enter(footprint, paths).orElse(null);
+        long aheadMax = ChangeQueue.aheadMax(claimant, queue.waiting.of(claimant.user()));
+        LocalChangeOrder.Place own = place != null
+                ? place
+                : queue.local.enter(footprint, paths, aheadMax).orElse(null);
         if (own == null) {
+            boolean isOwnShare = aheadMax < ChangeQueue.aheadMax(claimant, 0);
+            shortage = Optional.of(new Shortage(ChangeQueue.WAITING.limit(), aheadMax, isOwnShare));
             return Optional.of(Refusal.QUEUE_FULL);
         }
         place = own;
@@ -80,7 +94,8 @@ public final class ChangeTurn implements AutoCloseable {
     }
 
     private Optional<Refusal> waitInLine(LocalChangeOrder.Place own, Duration length) {
-        if (!queue.waitingRoom.tryAcquire()) {
+        shortage = queue.waiting.tryAdd(ChangeQueue.WAITING, claimant, 1);
+        if (shortage.isPresent()) {
             return Optional.of(Refusal.QUEUE_FULL);
         }
         try {
@@ -94,7 +109,7 @@ public final class ChangeTurn implements AutoCloseable {
             Thread.currentThread().interrupt();
             return Optional.of(Refusal.STOPPING);
         } finally {
-            queue.waitingRoom.release();
+            queue.waiting.add(claimant.user(), -1);
         }
     }
 

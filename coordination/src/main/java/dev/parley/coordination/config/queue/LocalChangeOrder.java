@@ -19,9 +19,6 @@ import org.jspecify.annotations.Nullable;
  * ahead of it there. The line thus holds only the first change of each backlog, and nothing overtakes a change in the line.
  */
 final class LocalChangeOrder {
-    /** One flooded service must leave room in the node's queue for the others. */
-    static final int AHEAD_MAX = ChangeQueue.WAITING_MAX / 2;
-
     private final ReentrantLock lock = new ReentrantLock();
     private final List<Place> arrivals = new ArrayList<>();
     private final List<Place> line = new ArrayList<>();
@@ -32,12 +29,12 @@ final class LocalChangeOrder {
     }
 
     /** Returns empty if too many predecessors are waiting. */
-    Optional<Place> enter(ChangeFootprint footprint, ChangedPaths paths) {
+    Optional<Place> enter(ChangeFootprint footprint, ChangedPaths paths, long aheadMax) {
         lock.lock();
         try {
             var place = new Place(footprint, paths);
             List<Place> predecessors = arrivals.stream().filter(place::follows).toList();
-            if (predecessors.stream().filter(Place::isWaiting).count() >= AHEAD_MAX) {
+            if (predecessors.stream().filter(Place::isWaiting).count() >= aheadMax) {
                 return Optional.empty();
             }
             arrivals.add(place);

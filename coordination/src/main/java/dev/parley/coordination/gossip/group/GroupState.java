@@ -4,6 +4,9 @@ import dev.parley.coordination.gossip.group.GroupEntry.Kind;
 import dev.parley.coordination.gossip.group.GroupEntry.Name;
 import dev.parley.coordination.gossip.group.GroupMessage.Successor;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Claimant;
+import dev.parley.store.data.CountedLimit;
+import dev.parley.store.data.Shortage;
 import dev.parley.store.view.Ownership;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -76,6 +79,7 @@ final class GroupState {
     private final NavigableMap<String, Integer> sizes = new ConcurrentSkipListMap<>();
     private final Map<Name, Integer> connections = new HashMap<>();
     private final Set<GroupEntry> farewells = new HashSet<>();
+    private final MemberShares shares = new MemberShares();
     private Set<GroupEntry> settledFarewells = Set.of();
     private long version;
     private int ownBytes;
@@ -115,10 +119,37 @@ final class GroupState {
         return ownBytes;
     }
 
-    /** The same once this member has joined here with that. */
-    int ownBytesWith(String group, String member, String user, Bytes data) {
-        GroupEntry entry = new GroupEntry(new Name(group, member), data, 0, 0, Kind.RENEWED, user);
-        return ownBytes + entry.bytes() - bytesOf(entry.name());
+    MemberShares shares() {
+        return shares;
+    }
+
+    /** Returns why a member cannot join or renew here. A renewal that takes no further room is never refused. */
+    Optional<Shortage> shortage(Name name, String user, Bytes data, Claimant claimant) {
+        int bytes = new GroupEntry(name, data, 0, 0, Kind.RENEWED, user).bytes();
+        if (!claimant.user().isEmpty()) {
+            Own before = own.get(name);
+            return before != null && before.endNanos().isPresent()
+                    ? shares.check(claimant, 0, bytes - before.entry().bytes())
+                    : shares.check(claimant, 1, bytes);
+        }
+        if (!visible.containsKey(name) && ownCount() >= Groups.OWN_MAX) {
+            return Optional.of(new Shortage(CountedLimit.GROUP_MEMBERS, Groups.OWN_MAX, false));
+        }
+        int added = bytes - bytesOf(name);
+        return added > 0 && ownBytes + added > Groups.OWN_BYTES_MAX
+                ? Optional.of(new Shortage(CountedLimit.GROUP_MEMBER_BYTES, Groups.OWN_BYTES_MAX, false))
+                : Optional.empty();
+    }
+
+    /** The visible members of one user, or of deleted users of that name, in the order of their groups and names. */
+    List<OwnedMember> ownedBy(String user) {
+        List<OwnedMember> owned = new ArrayList<>();
+        visible.forEach((name, member) -> {
+            if (Ownership.isSame(user, member.user())) {
+                owned.add(new OwnedMember(name.group(), name.member(), member.user()));
+            }
+        });
+        return owned;
     }
 
     private int bytesOf(Name name) {
@@ -131,6 +162,9 @@ final class GroupState {
         giveUp(member.entry().name());
         ownBytes += member.entry().bytes();
         own.put(member.entry().name(), member);
+        if (member.endNanos().isPresent()) {
+            shares.count(member.entry(), 1);
+        }
         if (member.expires()) {
             expiring.add(member);
         }
@@ -143,6 +177,9 @@ final class GroupState {
     private boolean giveUp(Name name) {
         ownBytes -= bytesOf(name);
         Own removed = own.remove(name);
+        if (removed != null && removed.endNanos().isPresent()) {
+            shares.count(removed.entry(), -1);
+        }
         if (removed != null && removed.expires()) {
             expiring.remove(removed);
         }

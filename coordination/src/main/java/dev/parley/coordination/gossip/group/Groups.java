@@ -7,8 +7,10 @@ import dev.parley.coordination.gossip.PeerService;
 import dev.parley.coordination.gossip.Priority;
 import dev.parley.coordination.gossip.RepeatSchedule;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Claimant;
 import dev.parley.store.data.CountedLimit;
-import dev.parley.store.data.MemoryBudget;
+import dev.parley.store.data.Holding;
+import dev.parley.store.data.Shortage;
 import dev.parley.store.turns.Mutex;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,8 +38,8 @@ public final class Groups implements PeerService, AutoCloseable {
     /** Members that may have joined through one node. */
     public static final int OWN_MAX = CountedLimit.GROUP_MEMBERS.max();
 
-    /** Of their names and what they bring, as they are told to a peer that connects: it must fit into what may wait for it. */
-    public static final int OWN_BYTES_MAX = (int) MemoryBudget.GROUP_MEMBERS.bytes() / 3;
+    /** The size of their names and data, without the reserve. */
+    public static final int OWN_BYTES_MAX = CountedLimit.GROUP_MEMBER_BYTES.max();
 
     /** Of what a member brings with it, in JSON. */
     public static final int DATA_BYTES_MAX = 4 << 10;
@@ -108,12 +110,26 @@ public final class Groups implements PeerService, AutoCloseable {
         return lock.get(state::ownCount);
     }
 
+    /** The size of the names and data of the members that have joined through this node. */
+    public int ownBytes() {
+        return lock.get(state::ownBytes);
+    }
+
+    public List<Holding> largestHoldersOfMembers() {
+        return state.shares().members.largestUsers();
+    }
+
+    public List<Holding> largestHoldersOfBytes() {
+        return state.shares().bytes.largestUsers();
+    }
+
     /** What became of a member. */
-    public enum Kept {
-        JOINED,
-        KEPT_ALIVE,
-        /** {@link #OWN_MAX} members joined through this node, or they bring {@link #OWN_BYTES_MAX} with them. */
-        REFUSED
+    public sealed interface Kept {
+        record Joined() implements Kept {}
+
+        record KeptAlive() implements Kept {}
+
+        record Refused(Shortage shortage) implements Kept {}
     }
 
     /**
@@ -121,12 +137,12 @@ public final class Groups implements PeerService, AutoCloseable {
      *
      * @param user whose member it is when it joins; empty when nobody said
      */
-    public Kept keepAlive(String group, String member, String user, Bytes data, Duration ttl) {
+    public Kept keepAlive(String group, String member, String user, Bytes data, Duration ttl, Claimant claimant) {
         return lock.get(() -> {
             boolean known = state.find(group, member).isPresent();
-            int bytes = state.ownBytesWith(group, member, user, data);
-            if (!known && state.ownCount() >= OWN_MAX || bytes > OWN_BYTES_MAX && bytes > state.ownBytes()) {
-                return Kept.REFUSED;
+            Optional<Shortage> shortage = state.shortage(new GroupEntry.Name(group, member), user, data, claimant);
+            if (shortage.isPresent()) {
+                return new Kept.Refused(shortage.get());
             }
             boolean isKeeperPolling = state.expires();
             long end = nanos.getAsLong() + ttl.toNanos();
@@ -134,7 +150,7 @@ public final class Groups implements PeerService, AutoCloseable {
             if (!isKeeperPolling) {
                 LockSupport.unpark(keeper);
             }
-            return known ? Kept.KEPT_ALIVE : Kept.JOINED;
+            return known ? new Kept.KeptAlive() : new Kept.Joined();
         });
     }
 
@@ -151,6 +167,23 @@ public final class Groups implements PeerService, AutoCloseable {
             // Otherwise this removal could arrive after the member's next join, and undo it.
             barrier.await();
         }
+    }
+
+    /** Removes those of the members that still have the same owner, whichever reachable node they joined through. Returns how many. */
+    public int leaveAll(List<OwnedMember> members) {
+        barrier.await();
+        int removed = 0;
+        for (OwnedMember owned : members) {
+            removed += lock.get(() -> {
+                if (!userOf(owned.group(), owned.member()).equals(Optional.of(owned.identity()))) {
+                    return 0;
+                }
+                settle(() -> state.leave(owned.group(), owned.member()));
+                return 1;
+            });
+        }
+        barrier.await();
+        return removed;
     }
 
     // -- for those who look -------------------------------------------------------------------------------------------
@@ -172,6 +205,11 @@ public final class Groups implements PeerService, AutoCloseable {
     /** Whose member it is; empty when there is none, or nobody said. */
     public Optional<String> userOf(String group, String member) {
         return find(group, member).map(GroupMember::user).filter(user -> !user.isEmpty());
+    }
+
+    /** The members of a user, and of deleted users of the same name, that joined through any reachable node. */
+    public List<OwnedMember> ownedBy(String user) {
+        return lock.get(() -> state.ownedBy(user));
     }
 
     /** Members that joined through this node. */
@@ -254,25 +292,22 @@ public final class Groups implements PeerService, AutoCloseable {
     private void sendEverything(String node) {
         barrier.announce(node);
         lock.run(() -> {
+            List<GroupMessage> parts = new ArrayList<>();
             List<GroupEntry> part = new ArrayList<>();
             int bytes = 0;
-            boolean first = true;
             for (GroupEntry entry : state.everything()) {
                 if (bytes + entry.bytes() > PART_BYTES_MAX) {
-                    send(node, new GroupMessage.Whole(state.version(), first, false, List.copyOf(part)));
+                    parts.add(new GroupMessage.Whole(state.version(), parts.isEmpty(), false, List.copyOf(part)));
                     part.clear();
                     bytes = 0;
-                    first = false;
                 }
                 part.add(entry);
                 bytes += entry.bytes();
             }
-            send(node, new GroupMessage.Whole(state.version(), first, true, part));
+            parts.add(new GroupMessage.Whole(state.version(), parts.isEmpty(), true, part));
+            // A peer cannot tell that a part is missing, and all parts together can exceed the link's outbox.
+            mesh.sendInParts(node, SERVICE, Priority.CONTROL, parts, GroupMessage::encode, PART_BYTES_MAX);
         });
-    }
-
-    private void send(String node, GroupMessage message) {
-        mesh.send(node, SERVICE, Priority.CONTROL, message.encode());
     }
 
     @Override

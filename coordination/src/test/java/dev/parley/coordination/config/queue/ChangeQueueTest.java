@@ -10,6 +10,7 @@ import dev.parley.store.command.ConfigScope;
 import dev.parley.store.config.ChangeFootprint;
 import dev.parley.store.config.ChangeReservation;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Claimant;
 import dev.parley.store.replica.Replica.Refusal;
 import dev.parley.store.replica.SingleNode;
 import dev.parley.store.storage.StateView;
@@ -36,6 +37,8 @@ import org.junit.jupiter.api.Timeout;
 final class ChangeQueueTest {
     private static final long LATEST_START = Duration.ofMinutes(5).toNanos();
     private static final Optional<Refusal> GRANTED = Optional.empty();
+
+    private static final int AHEAD_MAX = 500;
 
     private final SingleNode node = SingleNode.forLargeValues();
     private final AtomicLong nanos = new AtomicLong();
@@ -67,21 +70,26 @@ final class ChangeQueueTest {
     }
 
     private static ChangeTurn takeAtOnce(ChangeQueue queue, String service) {
-        ChangeTurn turn = queue.newTurn(paths(service), LATEST_START, () -> Assertions.fail("the change had to wait"));
+        ChangeTurn turn = queue.newTurn(
+                Claimant.ANONYMOUS, paths(service), LATEST_START, () -> Assertions.fail("the change had to wait"));
         assertEquals(GRANTED, turn.await(service(service)));
         return turn;
     }
 
     private static ChangeTurn takeAfterLosingOnce(ChangeQueue queue, String service) {
-        ChangeTurn turn = queue.newTurn(paths(service), LATEST_START, () -> {});
+        ChangeTurn turn = queue.newTurn(Claimant.ANONYMOUS, paths(service), LATEST_START, () -> {});
         assertEquals(GRANTED, turn.await(service(service)));
         assertEquals(GRANTED, turn.await(service(service)));
         return turn;
     }
 
     private Waiter enqueue(ChangeQueue queue, String service) throws InterruptedException {
+        return enqueue(queue, service, Claimant.ANONYMOUS);
+    }
+
+    private Waiter enqueue(ChangeQueue queue, String service, Claimant claimant) throws InterruptedException {
         var waiting = new CountDownLatch(1);
-        ChangeTurn turn = queue.newTurn(paths(service), LATEST_START, waiting::countDown);
+        ChangeTurn turn = queue.newTurn(claimant, paths(service), LATEST_START, waiting::countDown);
         var waiter = new Waiter(turn, requests.submit(() -> turn.await(service(service))));
         assertTrue(waiting.await(1, TimeUnit.MINUTES), "the change did not wait");
         return waiter;
@@ -136,7 +144,7 @@ final class ChangeQueueTest {
     void aFullBacklogNeitherHoldsUpNorRefusesASharedChangeOrABystander() throws Exception {
         ChangeTurn first = takeAtOnce(here, "shop");
         Waiter second = enqueue(here, "shop");
-        for (int i = 1; i < LocalChangeOrder.AHEAD_MAX; i++) {
+        for (int i = 1; i < AHEAD_MAX; i++) {
             enqueue(here, "shop");
         }
         Waiter shared = enqueue(here, "application");
@@ -204,16 +212,40 @@ final class ChangeQueueTest {
     void theQueueIsBoundedForEachServiceAndInSum() throws Exception {
         for (String service : List.of("orders", "billing")) {
             takeAtOnce(here, service);
-            for (int i = 0; i < LocalChangeOrder.AHEAD_MAX; i++) {
+            for (int i = 0; i < AHEAD_MAX; i++) {
                 enqueue(here, service);
             }
             assertEquals(
                     Optional.of(Refusal.QUEUE_FULL),
-                    here.newTurn(paths(service), LATEST_START, () -> {}).await(service(service)));
+                    here.newTurn(Claimant.ANONYMOUS, paths(service), LATEST_START, () -> {})
+                            .await(service(service)));
         }
         takeAtOnce(here, "shop");
         assertEquals(
                 Optional.of(Refusal.QUEUE_FULL),
-                here.newTurn(paths("shop"), LATEST_START, () -> {}).await(service("shop")));
+                here.newTurn(Claimant.ANONYMOUS, paths("shop"), LATEST_START, () -> {})
+                        .await(service("shop")));
+    }
+
+    @Test
+    void aUserWhoFillsTheQueueLeavesRoomForOthers() throws Exception {
+        var flooder = new Claimant("flooder", false);
+        for (String service : List.of("orders", "billing")) {
+            takeAtOnce(here, service);
+            for (int i = 0; i < AHEAD_MAX; i++) {
+                enqueue(here, service, flooder);
+            }
+        }
+        takeAtOnce(here, "shop");
+        for (String service : List.of("orders", "shop")) {
+            try (ChangeTurn refused = here.newTurn(flooder, paths(service), LATEST_START, () -> {})) {
+                assertEquals(Optional.of(Refusal.QUEUE_FULL), refused.await(service(service)));
+                assertTrue(refused.shortage().orElseThrow().isOwnShare());
+            }
+            enqueue(here, service, new Claimant("bystander", false));
+            enqueue(here, service, new Claimant("ann", true));
+        }
+        assertEquals(1_004, here.waitingCount());
+        assertEquals("flooder", here.largestHolders().getFirst().user());
     }
 }

@@ -111,8 +111,8 @@ final class LocalChangeOrderTest {
         Change first = enter(List.of("shop"), "a");
         Change second = enter(List.of("shop"), "b");
         ConfigScope all = ConfigScope.prefix(Bytes.EMPTY);
-        LocalChangeOrder.Place rollback =
-                order.enter(ChangeFootprint.ofScope(all), ChangedPaths.of(all)).orElseThrow();
+        LocalChangeOrder.Place rollback = order.enter(ChangeFootprint.ofScope(all), ChangedPaths.of(all), 500)
+                .orElseThrow();
         Change later = enter(List.of("billing"), "a");
 
         first.place.leave();
@@ -143,7 +143,7 @@ final class LocalChangeOrderTest {
         return new Change(
                 services,
                 paths,
-                order.enter(new ChangeFootprint(reads, invalidates), ChangedPaths.of(changes, List.of()))
+                order.enter(new ChangeFootprint(reads, invalidates), ChangedPaths.of(changes, List.of()), 500)
                         .orElseThrow());
     }
 }

@@ -2,12 +2,17 @@ package dev.parley.coordination.gossip.group;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.coordination.gossip.Mesh;
 import dev.parley.coordination.gossip.MeshTrio;
 import dev.parley.coordination.health.LoopSupervisor;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Claimant;
+import dev.parley.store.data.CountedLimit;
+import dev.parley.store.data.Holding;
+import dev.parley.store.data.Shortage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +76,7 @@ class GroupsTest {
     @Test
     @DisplayName("what looks after groups crashes, is started again, and misses nothing that ended meanwhile")
     void groupsGoOnAfterACrash() {
-        groups.get("n1").keepAlive("g", "m", "", Bytes.EMPTY, Duration.ofSeconds(1));
+        groups.get("n1").keepAlive("g", "m", "", Bytes.EMPTY, Duration.ofSeconds(1), Claimant.ANONYMOUS);
         awaitEverywhere("g", "m@n1");
         crash.set(true);
         await().until(() -> !parts.look().crashes().isEmpty());
@@ -112,8 +117,8 @@ class GroupsTest {
     @Test
     @DisplayName("a member that is not kept alive leaves, and so do all of a node that dies")
     void whoDiesLeaves() {
-        groups.get("n1").keepAlive("g", "short", "", Bytes.EMPTY, Duration.ofMillis(300));
-        groups.get("n1").keepAlive("g", "long", "", Bytes.EMPTY, LONG);
+        groups.get("n1").keepAlive("g", "short", "", Bytes.EMPTY, Duration.ofMillis(300), Claimant.ANONYMOUS);
+        groups.get("n1").keepAlive("g", "long", "", Bytes.EMPTY, LONG, Claimant.ANONYMOUS);
         groups.get("n2").join("g", "ann", Bytes.EMPTY);
         awaitEverywhere("g", "ann@n2", "long@n1");
         trio.kill("n2");
@@ -136,8 +141,8 @@ class GroupsTest {
         awaitAt("n1", "g", "a@n1");
         groups.get("n2").join("g", "b", Bytes.EMPTY);
         groups.get("n3").join("g", "d", Bytes.EMPTY);
-        groups.get("n1").keepAlive("g", "both", "", Bytes.EMPTY, LONG);
-        groups.get("n3").keepAlive("g", "both", "", Bytes.EMPTY, LONG);
+        groups.get("n1").keepAlive("g", "both", "", Bytes.EMPTY, LONG, Claimant.ANONYMOUS);
+        groups.get("n3").keepAlive("g", "both", "", Bytes.EMPTY, LONG, Claimant.ANONYMOUS);
         trio.heal();
         awaitEverywhere("g", "a@n1", "b@n2", "both@n3", "c@n3", "d@n3");
     }
@@ -147,15 +152,19 @@ class GroupsTest {
     void aNodeTakesAsManyMembersAsItCanTellAPeerThatConnects() {
         Bytes data = Bytes.wrap(new byte[Groups.DATA_BYTES_MAX]);
         int members = 0;
-        while (groups.get("n1").keepAlive("g", "m" + members, "", data, LONG) == Groups.Kept.JOINED) {
+        while (groups.get("n1").keepAlive("g", "m" + members, "", data, LONG, Claimant.ANONYMOUS)
+                instanceof Groups.Kept.Joined) {
             members++;
         }
         int all = members;
         assertTrue(all > 700 && all * data.size() <= Groups.OWN_BYTES_MAX, all + " members");
-        assertEquals(Groups.Kept.KEPT_ALIVE, groups.get("n1").keepAlive("g", "m0", "", data, LONG));
-        assertEquals(Groups.Kept.JOINED, groups.get("n2").keepAlive("g", "other", "", data, LONG));
+        assertEquals(
+                new Groups.Kept.KeptAlive(), groups.get("n1").keepAlive("g", "m0", "", data, LONG, Claimant.ANONYMOUS));
+        assertEquals(
+                new Groups.Kept.Joined(), groups.get("n2").keepAlive("g", "other", "", data, LONG, Claimant.ANONYMOUS));
         groups.get("n1").leave("g", "m0", owner -> {});
-        assertEquals(Groups.Kept.JOINED, groups.get("n1").keepAlive("g", "m0", "", data, LONG));
+        assertEquals(
+                new Groups.Kept.Joined(), groups.get("n1").keepAlive("g", "m0", "", data, LONG, Claimant.ANONYMOUS));
         trio.kill("n3");
         groups.remove("n3").close();
         trio.start("n3", this::open);
@@ -164,15 +173,21 @@ class GroupsTest {
 
     @Test
     void aMemberMayBeKeptAliveAndTakenOutThroughAnyNode() {
-        assertEquals(Groups.Kept.JOINED, groups.get("n1").keepAlive("g", "ann", "", Bytes.EMPTY, LONG));
+        assertEquals(
+                new Groups.Kept.Joined(),
+                groups.get("n1").keepAlive("g", "ann", "", Bytes.EMPTY, LONG, Claimant.ANONYMOUS));
         awaitEverywhere("g", "ann@n1");
         long joinedAt = groups.get("n1").members("g").getFirst().joinedAtMillis();
-        assertEquals(Groups.Kept.KEPT_ALIVE, groups.get("n2").keepAlive("g", "ann", "", Bytes.EMPTY, LONG));
+        assertEquals(
+                new Groups.Kept.KeptAlive(),
+                groups.get("n2").keepAlive("g", "ann", "", Bytes.EMPTY, LONG, Claimant.ANONYMOUS));
         awaitEverywhere("g", "ann@n2");
         assertEquals(joinedAt, groups.get("n3").members("g").getFirst().joinedAtMillis());
         groups.get("n3").leave("g", "ann", owner -> {});
         awaitEverywhere("g");
-        assertEquals(Groups.Kept.JOINED, groups.get("n1").keepAlive("g", "ann", "", Bytes.EMPTY, LONG));
+        assertEquals(
+                new Groups.Kept.Joined(),
+                groups.get("n1").keepAlive("g", "ann", "", Bytes.EMPTY, LONG, Claimant.ANONYMOUS));
         awaitEverywhere("g", "ann@n1");
     }
 
@@ -214,7 +229,9 @@ class GroupsTest {
         Random random = new Random(1);
         for (int round = 0; round < 200; round++) {
             String joinedAt = "n" + (1 + random.nextInt(3));
-            assertEquals(Groups.Kept.JOINED, groups.get(joinedAt).keepAlive("g", "m", "ann", Bytes.EMPTY, LONG));
+            assertEquals(
+                    new Groups.Kept.Joined(),
+                    groups.get(joinedAt).keepAlive("g", "m", "ann", Bytes.EMPTY, LONG, Claimant.ANONYMOUS));
             List<String> owners = new ArrayList<>();
             groups.get("n" + (1 + random.nextInt(3))).leave("g", "m", owners::add);
             assertEquals(List.of("ann"), owners);
@@ -224,10 +241,56 @@ class GroupsTest {
 
     @Test
     void aLeaveSucceedsWhileAPeerIsCutOff() {
-        groups.get("n1").keepAlive("g", "m", "", Bytes.EMPTY, LONG);
+        groups.get("n1").keepAlive("g", "m", "", Bytes.EMPTY, LONG, Claimant.ANONYMOUS);
         awaitEverywhere("g", "m@n1");
         trio.isolate("n3");
         groups.get("n2").leave("g", "m", owner -> {});
         awaitAt("n1", "g");
+    }
+
+    private Shortage fill(String user, boolean isRoot, Bytes data) {
+        for (int member = 0; ; member++) {
+            if (groups.get("n1").keepAlive(user, "m" + member, user + "#7", data, LONG, new Claimant(user, isRoot))
+                    instanceof Groups.Kept.Refused(Shortage shortage)) {
+                return shortage;
+            }
+        }
+    }
+
+    @Test
+    void aFullReserveStillReachesAPeerThatConnects() {
+        Bytes data = Bytes.wrap(new byte[Groups.DATA_BYTES_MAX]);
+        Shortage shortage = fill("orders", false, data);
+        assertEquals(CountedLimit.GROUP_MEMBER_BYTES, shortage.limit());
+        assertTrue(shortage.isOwnShare());
+        fill("billing", false, data);
+        assertFalse(fill("ann", true, data).isOwnShare());
+        Map<String, Integer> sizes = Map.copyOf(groups.get("n1").sizes());
+        assertTrue(sizes.get("orders") > 650 && sizes.get("billing") > 20 && sizes.get("ann") > 20, sizes::toString);
+        assertEquals(
+                new Groups.Kept.KeptAlive(),
+                groups.get("n1").keepAlive("orders", "m0", "orders#7", data, LONG, new Claimant("orders", false)));
+
+        trio.kill("n3");
+        groups.remove("n3").close();
+        trio.start("n3", this::open);
+        await().until(() -> groups.get("n3").sizes().equals(sizes));
+
+        Groups other = groups.get("n3");
+        assertEquals(sizes.get("orders"), other.leaveAll(other.ownedBy("orders")));
+        await().until(() -> groups.get("n1").largestHoldersOfBytes().size() == 2);
+        assertEquals(sizes.get("billing"), groups.get("n1").sizes().get("billing"));
+    }
+
+    @Test
+    void neitherManyMembersNorTheChatsPresenceUseUpTheReserve() {
+        assertEquals(new Shortage(CountedLimit.GROUP_MEMBERS, 10_000, true), fill("orders", false, Bytes.EMPTY));
+        for (int client = 0; client < 3_000; client++) {
+            groups.get("n1").join("presence", "client" + client, Bytes.EMPTY);
+        }
+        fill("billing", false, Bytes.EMPTY);
+        assertEquals(
+                List.of(new Holding("orders", 10_000), new Holding("billing", 500)),
+                groups.get("n1").largestHoldersOfMembers());
     }
 }

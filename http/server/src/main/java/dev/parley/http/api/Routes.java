@@ -10,6 +10,7 @@ import dev.parley.coordination.process.ProcessWait;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.http.api.access.AccessControl;
 import dev.parley.http.api.access.AccessResource;
+import dev.parley.http.api.access.HoldingsResource;
 import dev.parley.http.api.access.IssuerResource;
 import dev.parley.http.api.access.TicketResource;
 import dev.parley.http.api.access.TokenResource;
@@ -166,9 +167,13 @@ public final class Routes implements Protocol {
         var instances = new InstanceRegistry(config.node(), nanos, access::enforces);
         var directory = new FleetDirectory(instances, peers, node.internal(), nanos);
         var reviewEffects = new ReviewEffects(directory, nanos);
+        var changeQueue = new ChangeQueue(replica, config.node(), node.facts()::unavailable, nanos);
+        meters.limits()
+                .track(CountedLimit.WAITING_CHANGES, changeQueue::waitingCount)
+                .heldBy(changeQueue::largestHolders);
         var configChanges = new ConfigChanges(
                 configProposer,
-                new ChangeQueue(replica, config.node(), node.facts()::unavailable, nanos),
+                changeQueue,
                 new ApplicationGate(configChecker, nanos),
                 new ChangeCensus(directory, config.sealingKeys()),
                 nanos);
@@ -236,6 +241,7 @@ public final class Routes implements Protocol {
                 new ProcessResource(node.processes(), processWait),
                 new LibraryJobResource(),
                 new AccessResource(access),
+                new HoldingsResource(gossip.groups(), node.environment().epochMillis()),
                 new TokenResource(config.cluster(), node.environment()),
                 new TicketResource(access),
                 new SignInResource(access.issuers(), node.environment(), node.internal()),
@@ -318,8 +324,11 @@ public final class Routes implements Protocol {
         limits.track(CountedLimit.ROOMS, gossip.chat()::roomCount).heldBy(gossip.chat()::largestRoomHolders);
         limits.track(CountedLimit.ROOM_DELETIONS, gossip.chat().deletions()::count)
                 .heldBy(gossip.chat().deletions()::largestHolders);
-        limits.track(CountedLimit.GROUP_MEMBERS, gossip.groups()::ownCount);
-        limits.track(CountedLimit.CHAT_CLIENTS, chat.clients()::get);
+        limits.track(CountedLimit.GROUP_MEMBERS, gossip.groups()::ownCount)
+                .heldBy(gossip.groups()::largestHoldersOfMembers);
+        limits.track(CountedLimit.GROUP_MEMBER_BYTES, gossip.groups()::ownBytes)
+                .heldBy(gossip.groups()::largestHoldersOfBytes);
+        limits.track(CountedLimit.CHAT_CLIENTS, chat.clients()::total).heldBy(chat.clients()::largestUsers);
     }
 
     @Override

@@ -125,6 +125,7 @@ public final class EtcdFailure extends RuntimeException {
             case NOT_READY, STOPPING -> stopped().passes();
             case NO_QUORUM -> noLeader().passes();
             case LEASES_FULL -> of(Outcomes.refusal(Refusal.LEASES_FULL));
+            case LEASE_SHARE_USED -> of(Outcomes.refusal(Refusal.LEASE_SHARE_USED));
             case QUEUE_FULL, LOG_FULL ->
                 etcd(Code.RESOURCE_EXHAUSTED, "too many requests").passes();
             case DISK_FULL, ENSEMBLE_QUOTA -> noSpace();

@@ -1,9 +1,16 @@
 package dev.parley.http.message;
 
 import com.google.common.math.LongMath;
+import dev.parley.store.data.Claimant;
+import dev.parley.store.data.CountedLimit;
+import dev.parley.store.data.HolderAccount;
+import dev.parley.store.data.Holding;
 import dev.parley.store.data.MemoryBudget;
+import dev.parley.store.data.Reserve;
+import dev.parley.store.data.Shortage;
 import dev.parley.store.memory.MemoryAccount;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -38,6 +45,9 @@ public final class HeapShare {
     private final AtomicLong held = new AtomicLong();
     private final AtomicLong connectionBytes = new AtomicLong();
 
+    /** The part of {@link #connectionBytes} whose users are known. */
+    private final HolderAccount connectionHolders = new HolderAccount();
+
     /** The parts that hold memory. */
     private final Set<Part> holders = ConcurrentHashMap.newKeySet();
 
@@ -71,8 +81,35 @@ public final class HeapShare {
         /** Most parts never hold anything, and to look one up in {@link #holders} would compute its identity hash, which is slow. */
         private volatile boolean hasHeld;
 
+        private volatile Claimant claimant = Claimant.ANONYMOUS;
+
         private Part(ClientProgress client) {
             this.client = client;
+        }
+
+        /** Counts this part toward the share of its request's user. */
+        public void belongTo(Claimant user) {
+            claimant = user;
+        }
+
+        /**
+         * Returns how much of the share is reserved for other users, if this part is to grow. A user's only large request may use all of
+         * the share, because some bodies are nearly that large.
+         */
+        private long withheld(long more) {
+            if (claimant.user().isEmpty()) {
+                return 0;
+            }
+            long limit = limit();
+            Reserve reserve = Reserve.within(CountedLimit.BODY_BYTES, limit);
+            if (held.get() + more <= reserve.max()) {
+                return 0;
+            }
+            long besides = holders.stream()
+                    .filter(part -> part != this && part.claimant.user().equals(claimant.user()))
+                    .mapToLong(part -> part.bytes.get())
+                    .sum();
+            return besides == 0 ? 0 : limit - reserve.maxFor(claimant, besides + bytes.get() + more);
         }
 
         /** Takes bytes if the limit allows it. @return false when the other parts hold too much */
@@ -109,7 +146,8 @@ public final class HeapShare {
 
         /** Whether so many bytes could be taken now, so that what would be refused in the end can stop early. Stalled clients give way. */
         public boolean hasRoom(long more) {
-            return isFree(more) || fits(more) && evictStalled(more, this);
+            long needed = more + withheld(more);
+            return isFree(needed) || fits(more) && evictStalled(needed, this);
         }
 
         /** Whether so many bytes could be taken if the other parts held nothing. */
@@ -129,7 +167,10 @@ public final class HeapShare {
         /** Takes bytes. @throws Problem when the other parts hold too much */
         public void require(long more) {
             if (!take(more)) {
-                throw full();
+                throw isFree(more)
+                        ? ShortageProblems.of(
+                                ProblemType.QUEUE_FULL, new Shortage(CountedLimit.BODY_BYTES, limit(), true))
+                        : full();
             }
         }
 
@@ -155,7 +196,18 @@ public final class HeapShare {
 
         /** As {@link #tryReserve}, for one of the watches on this request's stream. @throws Problem if there is no room */
         public Runnable reserveWatch(long watchBytes) {
-            return tryReserve(watchBytes).orElseThrow(HeapShare::tooManyConnections);
+            Runnable memory =
+                    tryReserve(watchBytes).orElseThrow(() -> tooManyConnections(CountedLimit.CONNECTION_BYTES));
+            Optional<Shortage> shortage = tryClaim(claimant, watchBytes);
+            if (shortage.isPresent()) {
+                memory.run();
+                throw ShortageProblems.of(ProblemType.NODE_FULL, shortage.get());
+            }
+            Runnable claim = releaseClaim(claimant, watchBytes);
+            return () -> {
+                claim.run();
+                memory.run();
+            };
         }
 
         HeapShare share() {
@@ -217,7 +269,40 @@ public final class HeapShare {
         return Optional.of(() -> connectionBytes.addAndGet(-unreleased.getAndSet(0)));
     }
 
-    long limit() {
+    /** Counts bytes that {@link #tryReserve} has granted toward a user's share, unless they are reserved for other users. */
+    public Optional<Shortage> tryClaim(Claimant claimant, long bytes) {
+        Optional<Shortage> shortage = claimant.user().isEmpty() || claimant.isAdministrator()
+                ? Optional.empty()
+                : Reserve.within(CountedLimit.CONNECTION_BYTES, connectionBytesMax())
+                        .check(claimant, connectionHolders.of(claimant.user()), connectionBytes() - bytes, bytes);
+        if (shortage.isEmpty()) {
+            connectionHolders.add(claimant.user(), bytes);
+        }
+        return shortage;
+    }
+
+    /** Returns an idempotent action that undoes a successful {@link #tryClaim}. */
+    public Runnable releaseClaim(Claimant claimant, long bytes) {
+        return connectionHolders.release(claimant.user(), bytes);
+    }
+
+    public List<Holding> largestConnectionHolders() {
+        return connectionHolders.largestUsers();
+    }
+
+    /** How many bytes all parts hold. */
+    public long bodyBytes() {
+        return held.get();
+    }
+
+    public List<Holding> largestBodyHolders() {
+        var account = new HolderAccount();
+        holders.forEach(part -> account.add(part.claimant.user(), part.bytes.get()));
+        return account.largestUsers();
+    }
+
+    /** How many bytes the parts may hold together, after what connections have borrowed. */
+    public long limit() {
         long lent = Math.max(0, connectionBytes.get() - connectionBudget);
         return bytesMax - lent;
     }
@@ -246,10 +331,12 @@ public final class HeapShare {
         return Problem.of(ProblemType.QUEUE_FULL, "The node is handling too many large requests. Try again later.");
     }
 
-    public static Problem tooManyConnections() {
-        return Problem.of(
+    /** @param limit the limit that has no room left for anybody */
+    public static Problem tooManyConnections(CountedLimit limit) {
+        Problem problem = Problem.of(
                 ProblemType.NODE_FULL,
                 "This node has reached its limit of connections and watches, which depends on its memory and on its limit"
                         + " of open files. Use another node, or run parley doctor to see which limit to raise.");
+        return ShortageProblems.naming(problem, limit, false);
     }
 }

@@ -1,6 +1,7 @@
 package dev.parley.http.message;
 
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Claimant;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -82,6 +83,9 @@ public class Request {
          * @param take returns what is to be run when the connection ends; what it throws comes through
          */
         default void belongTo(Supplier<Runnable> take) {}
+
+        /** Charges the connection and the request to a user's share of the node. @throws Problem if that share is used up */
+        default void chargeTo(Claimant claimant) {}
     }
 
     private Head head;
@@ -113,6 +117,12 @@ public class Request {
     /** See {@link Client#belongTo}. */
     public void belongTo(Supplier<Runnable> take) {
         client.belongTo(take);
+    }
+
+    /** As {@link Client#chargeTo}, including what this request holds of the heap. */
+    public void chargeTo(Claimant claimant) {
+        heap.belongTo(claimant);
+        client.chargeTo(claimant);
     }
 
     /** What this request holds of the heap. */

@@ -10,6 +10,7 @@ import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.Request;
 import dev.parley.http.message.RequestIds;
 import dev.parley.http.message.RequestLimits;
+import dev.parley.store.data.Claimant;
 import dev.parley.store.turns.Party;
 import dev.parley.store.turns.Turns;
 import java.io.ByteArrayInputStream;
@@ -57,6 +58,7 @@ final class ApiHandler extends Handler.Wrapper {
     private final RequestIds ids;
     private final RequestLimits limits;
     private final HeapShare heap;
+    private final UserAdmission admission;
     private final Turns turns;
     private final LongSupplier nanos;
 
@@ -67,6 +69,7 @@ final class ApiHandler extends Handler.Wrapper {
             RequestIds ids,
             RequestLimits limits,
             HeapShare heap,
+            UserAdmission admission,
             Turns turns,
             LongSupplier nanos) {
         this.router = router;
@@ -75,6 +78,7 @@ final class ApiHandler extends Handler.Wrapper {
         this.ids = ids;
         this.limits = limits;
         this.heap = heap;
+        this.admission = admission;
         this.turns = turns;
         this.nanos = nanos;
     }
@@ -91,7 +95,7 @@ final class ApiHandler extends Handler.Wrapper {
         }
         sent.addIdleTimeoutListener(timeout -> false); // a request may wait for longer than a connection may be idle
         HeapShare.Part part = heap.part(ClientEndPoint.progressOf(sent));
-        JettyClient client = new JettyClient(sent);
+        JettyClient client = new JettyClient(sent, response, admission);
         ApiRequest request = requestOf(sent, client, part);
         Callback end = Callback.from(callback, part::close);
         Optional<RouteMatch> direct = router.find(request.path());
@@ -170,11 +174,15 @@ final class ApiHandler extends Handler.Wrapper {
     /** The client of one request, as Jetty knows it. Used by the thread that serves the request. */
     private static final class JettyClient implements Request.Client {
         private final org.eclipse.jetty.server.Request request;
+        private final Response response;
+        private final UserAdmission admission;
         private final ByteArrayOutputStream arrived = new ByteArrayOutputStream(0);
         private boolean allArrived;
         private boolean sentMore;
 
-        JettyClient(org.eclipse.jetty.server.Request request) {
+        JettyClient(org.eclipse.jetty.server.Request request, Response response, UserAdmission admission) {
+            this.response = response;
+            this.admission = admission;
             this.request = request;
         }
 
@@ -191,6 +199,11 @@ final class ApiHandler extends Handler.Wrapper {
         @Override
         public void belongTo(Supplier<Runnable> take) {
             ClientEndPoint.of(request).ifPresent(connection -> connection.belongTo(take));
+        }
+
+        @Override
+        public void chargeTo(Claimant claimant) {
+            admission.claim(request, response, claimant);
         }
 
         /**

@@ -36,6 +36,7 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
     private static final long PAUSE_MILLIS_MIN = 500;
 
     private final Mutex lock = new Mutex();
+    private final AtomicReference<@Nullable Admission> unclaimed = new AtomicReference<>();
     private final AuthorityMask authority = new AuthorityMask();
     private final TransferClock clock = new TransferClock();
     private final Strangers strangers;
@@ -57,6 +58,7 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
 
     private final AtomicReference<@Nullable Runnable> inputListener = new AtomicReference<>();
     private volatile boolean isAdmitted;
+    private volatile boolean isRevoked;
     private final List<Runnable> atEnd = new ArrayList<>(2);
     private boolean ended;
 
@@ -127,10 +129,40 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
         return isAdmitted;
     }
 
+    /**
+     * What has been reserved for an admitted connection.
+     *
+     * @param release idempotent
+     */
+    record Admission(long bytes, Runnable release) {}
+
+    /** Admits the connection until it closes. No user's share is charged for it yet. */
+    void admit(Admission admission) {
+        isAdmitted = true;
+        unclaimed.set(admission);
+        whenClosed(admission.release());
+    }
+
+    /** Returns the admission to the first caller only, who charges it to a user's share or {@linkplain #revoke revokes} it. */
+    @Nullable
+    Admission claim() {
+        return unclaimed.get() == null ? null : unclaimed.getAndSet(null);
+    }
+
+    /** The connection is not admitted again, and must close soon. */
+    void revoke(Admission admission) {
+        isRevoked = true;
+        isAdmitted = false;
+        admission.release().run();
+    }
+
+    boolean isRevoked() {
+        return isRevoked;
+    }
+
     /** @param release runs when the connection closes, or at once if it is already closed */
-    void admit(Runnable release) {
+    void whenClosed(Runnable release) {
         lock.run(() -> {
-            isAdmitted = true;
             if (ended) {
                 release.run();
             } else {

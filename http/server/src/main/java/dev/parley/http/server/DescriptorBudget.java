@@ -1,7 +1,9 @@
 package dev.parley.http.server;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import dev.parley.store.data.Claimant;
 import dev.parley.store.data.CountedLimit;
+import dev.parley.store.data.Reserve;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -78,12 +80,25 @@ final class DescriptorBudget {
     }
 
     int connectionsMax() {
-        return Math.clamp(limit - reserve - others - reserve / 2, 0, CountedLimit.CONNECTIONS.max());
+        return (int) userReserve().maxFor(Claimant.ANONYMOUS, 0);
+    }
+
+    /** How the connections for which there are descriptors are divided among users. */
+    Reserve.Within userReserve() {
+        return Reserve.within(CountedLimit.CONNECTIONS, Math.max(0, limit - reserve - others - reserve / 2));
     }
 
     /** Lets an open socket stay until it is {@linkplain #release released}, if there is room. */
     boolean tryAdmit() {
-        int max = connectionsMax();
+        return tryAdmit(connectionsMax());
+    }
+
+    /** As {@link #tryAdmit()}, with the room above the maximum that is reserved for users who hold few connections. */
+    boolean tryAdmitWithReserve() {
+        return tryAdmit(userReserve().ceiling());
+    }
+
+    private boolean tryAdmit(long max) {
         return admitted.getAndUpdate(count -> count < max ? count + 1 : count) < max;
     }
 

@@ -17,6 +17,7 @@ import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.Request.ClientGone;
 import dev.parley.http.message.TurnFailures;
+import dev.parley.store.data.Claimant;
 import dev.parley.store.storage.DamagedTables;
 import dev.parley.store.turns.Party;
 import dev.parley.store.turns.TurnDenied;
@@ -47,14 +48,17 @@ final class GrpcHandler extends Handler.Abstract {
     private final AccessControl access;
     private final EtcdApi api;
     private final HeapShare heap;
+    private final UserAdmission admission;
     private final Turns turns;
     private final Meters meters;
 
-    GrpcHandler(AccessControl access, EtcdApi api, HeapShare heap, Turns turns, Meters meters) {
+    GrpcHandler(
+            AccessControl access, EtcdApi api, HeapShare heap, UserAdmission admission, Turns turns, Meters meters) {
         super(InvocationType.NON_BLOCKING);
         this.access = access;
         this.api = api;
         this.heap = heap;
+        this.admission = admission;
         this.turns = turns;
         this.meters = meters;
     }
@@ -83,6 +87,8 @@ final class GrpcHandler extends Handler.Abstract {
     /** One call until it is answered. Its steps may run on different threads, one after the other. */
     private final class Call {
         private final Request request;
+        private final Response response;
+        private final HeapShare.Part part;
         private final String rpc;
         private final Party connection;
         private final GrpcExchange exchange;
@@ -94,10 +100,11 @@ final class GrpcHandler extends Handler.Abstract {
 
         Call(Request request, Response response, Callback callback) {
             this.request = request;
+            this.response = response;
             this.rpc = rpcOf(request);
             this.connection = ClientEndPoint.partyOf(request);
             GrpcProgress progress = new GrpcProgress(request);
-            HeapShare.Part part = heap.part(progress);
+            this.part = heap.part(progress);
             this.exchange = new GrpcExchange(
                     progress.observedRequest(), progress.observed(response), part, api.node(), this::answered);
             this.end = Callback.from(abortingOnFailure(callback), part::close);
@@ -180,6 +187,9 @@ final class GrpcHandler extends Handler.Abstract {
                     trail);
             if (!caller.user().isEmpty()) {
                 client.ifPresent(connection -> connection.belongTo(() -> caller.take(UserLimit.CONNECTIONS)));
+                Claimant claimant = caller.claimant();
+                part.belongTo(claimant);
+                admission.claim(request, response, claimant);
             }
             return caller;
         }

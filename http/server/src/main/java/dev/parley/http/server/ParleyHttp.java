@@ -60,6 +60,7 @@ public final class ParleyHttp implements AutoCloseable {
     private final AtomicBoolean stopping;
     private final WatcherRegistry watches;
     private final WebSockets sockets;
+    private final HeapShare heap;
     private final CountDownLatch end;
     private final LongSupplier nanos;
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -71,8 +72,10 @@ public final class ParleyHttp implements AutoCloseable {
             AtomicBoolean stopping,
             WatcherRegistry watches,
             WebSockets sockets,
+            HeapShare heap,
             CountDownLatch end,
             LongSupplier nanos) {
+        this.heap = heap;
         this.nanos = nanos;
         this.end = end;
         this.sockets = sockets;
@@ -137,10 +140,11 @@ public final class ParleyHttp implements AutoCloseable {
         Turns turns = new Turns(environment.nanos());
         meters.turns(turns);
         var router = new DirectRouter(protocols.routes());
-        ApiHandler handler =
-                new ApiHandler(router, api, writer, ids, config.limits(), heap, turns, environment.nanos());
         ServerErrors errors = new ServerErrors(problems, writer, ids);
-        GrpcHandler grpc = new GrpcHandler(access, protocols.etcd(), heap, turns, meters);
+        var admission = new ConnectionAdmission(router, heap, errors, environment.nanos(), access::enforces);
+        ApiHandler handler = new ApiHandler(
+                router, api, writer, ids, config.limits(), heap, admission::claim, turns, environment.nanos());
+        GrpcHandler grpc = new GrpcHandler(access, protocols.etcd(), heap, admission::claim, turns, meters);
         List<Handler> handlers = new ArrayList<>();
         config.tls()
                 .filter(tls -> config.admission().requiresCertificates())
@@ -149,8 +153,8 @@ public final class ParleyHttp implements AutoCloseable {
                 .filter(tls -> config.admission().commonNameAsUser())
                 .ifPresent(tls -> handlers.add(new CertificateUsers(tls)));
         config.tls().ifPresent(tls -> handlers.add(new NodesOnly(tls, errors)));
-        var admission = new ConnectionAdmission(router, heap, errors, environment.nanos());
         admission.reportTo(meters.limits());
+        access.reportTo(meters.limits());
         handlers.addAll(List.of(admission, handler, grpc));
         Handler everything = new Everything(handlers, handler);
         config.tls().ifPresent(tls -> meters.certificate(tls::expiry, environment.epochMillis()));
@@ -173,7 +177,11 @@ public final class ParleyHttp implements AutoCloseable {
                 .start(() -> protocols.censusLoop().run(end));
         var rolloutEnds = new RolloutEndRecorder(node.replica(), audit, access::isOff, environment.epochMillis());
         Thread.ofVirtual().name("parley-rollout-ends").start(() -> rolloutEnds.run(end));
-        return new ParleyHttp(javalin, api, access, stopping, watches, sockets, end, environment.nanos());
+        return new ParleyHttp(javalin, api, access, stopping, watches, sockets, heap, end, environment.nanos());
+    }
+
+    HeapShare heap() {
+        return heap;
     }
 
     /** Opens another port, on which everything is served as well. */

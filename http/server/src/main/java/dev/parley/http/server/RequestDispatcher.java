@@ -197,6 +197,9 @@ final class RequestDispatcher {
             Caller caller = trail == Trail.NONE ? Caller.ANYBODY : identify();
             if (!caller.user().isEmpty()) {
                 request.belongTo(() -> caller.take(UserLimit.CONNECTIONS));
+                if (openness() != Openness.PUBLIC) { // a probe must not depend on the tables that hold permissions
+                    request.chargeTo(caller.claimant());
+                }
             }
             request.authenticated(caller, new CallersReplica(replica, access, caller));
             if (request.hasFragment()) {
@@ -221,9 +224,12 @@ final class RequestDispatcher {
             return begun;
         }
 
+        private Openness openness() {
+            return match.isPresent() ? match.get().route().rights().openness() : Openness.USERS;
+        }
+
         private Caller identify() {
-            Openness openness = match.isPresent() ? match.get().route().rights().openness() : Openness.USERS;
-            return access.identify(request, protocols.credentials(request), openness, trail);
+            return access.identify(request, protocols.credentials(request), openness(), trail);
         }
 
         /** Checks the caller's permissions, and then the headers that mean the same on every route. */

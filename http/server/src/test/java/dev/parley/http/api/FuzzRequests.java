@@ -37,6 +37,7 @@ final class FuzzRequests {
             "/v1/channels/",
             "/v1/chat/rooms/",
             "/v1/audit",
+            "/v1/access/users/bob/holdings",
             "/v1/access/issuers",
             "/v1/access/issuers/",
             "/v1/openapi.json",

@@ -186,6 +186,7 @@ class EtcdClientsTest {
                 access,
                 Protocols.etcd(config, node, watches, access),
                 new HeapShare(1 << 20),
+                (request, response, claimant) -> {},
                 new Turns(System::nanoTime),
                 new Meters(node.replica(), node.facts(), node.board(), watches)));
         jetty.start();

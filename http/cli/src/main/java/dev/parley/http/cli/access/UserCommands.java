@@ -54,6 +54,8 @@ public final class UserCommands {
                 "Manages users and their roles.",
                 new PutUser(),
                 CommandGroup.named("list", "Lists the users and their roles.", new Entries("users", "name", "roles")),
+                new HoldingCommands.ListHoldings(),
+                new HoldingCommands.Release(),
                 CommandGroup.named(
                         "remove",
                         "Deletes a user. Revokes the user's tokens, ends the user's exemptions and approvals, and closes the user's open reviews.",

@@ -1,10 +1,13 @@
 package dev.parley.http.cli.doctor;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.store.access.UserName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Warns of limits that are nearly used up. The nodes name their limits and the remedies, so this check needs no list of its own. */
 final class CapacityCheck {
@@ -17,6 +20,9 @@ final class CapacityCheck {
     /** A short burst of lists waits less than this in total. */
     private static final long WAITED_MILLIS_MIN = 10_000;
 
+    /** What follows the name of a deleted user among the holders. */
+    private static final String DELETED = " (deleted)";
+
     private CapacityCheck() {}
 
     /** @param get returns the response to a path, or the problem with which it was refused */
@@ -24,7 +30,7 @@ final class CapacityCheck {
         List<Diagnosis> findings = new ArrayList<>();
         JsonNode ownLoad = get.apply("/v1/load");
         checkTurns(ownNode, ownLoad.path("turns")).ifPresent(findings::add);
-        for (JsonNode usage : ownLoad.path("limits")) {
+        for (JsonNode usage : limitsOf(ownLoad)) {
             check(isOfNode(usage) ? "node " + ownNode : "the cluster", usage).ifPresent(findings::add);
         }
         for (JsonNode member : get.apply("/v1/health").path("nodes")) {
@@ -32,13 +38,17 @@ final class CapacityCheck {
             if (!node.equals(ownNode) && member.path("state").asText().equals("ready")) {
                 JsonNode load = get.apply("/v1/members/" + node + "/load");
                 checkTurns(node, load.path("turns")).ifPresent(findings::add);
-                load.path("limits")
-                        .valueStream()
-                        .filter(CapacityCheck::isOfNode)
-                        .forEach(usage -> check("node " + node, usage).ifPresent(findings::add));
+                limitsOf(load).stream().filter(CapacityCheck::isOfNode).forEach(usage -> check("node " + node, usage)
+                        .ifPresent(findings::add));
             }
         }
         return findings;
+    }
+
+    private static List<JsonNode> limitsOf(JsonNode load) {
+        return Stream.of("limits", "evicting_limits")
+                .flatMap(field -> load.path(field).valueStream())
+                .toList();
     }
 
     private static Optional<Diagnosis> checkTurns(String node, JsonNode turns) {
@@ -67,12 +77,43 @@ final class CapacityCheck {
         long used = usage.path("used").asLong();
         long max = usage.path("max").asLong();
         String remedy = usage.path("remedy").asText();
-        if (used * 100 >= max * WARNING_PERCENT) {
-            return Optional.of(Diagnosis.warning(subject + " uses " + used + " of " + max + " " + limit, remedy));
+        if (used * 100 >= max * WARNING_PERCENT && isHarmful(usage)) {
+            String holders = usage.path("holders")
+                    .valueStream()
+                    .map(holder -> holder.path("user").asText() + " holds "
+                            + holder.path("used").asLong())
+                    .collect(Collectors.joining(", "));
+            return Optional.of(Diagnosis.warning(
+                    subject + " uses " + used + " of " + max + " " + limit + (holders.isEmpty() ? "" : "; " + holders),
+                    Stream.concat(Stream.of(remedy), releaseSteps(usage)).toArray(String[]::new)));
         }
         return limit.equals("descriptors") && max <= FEW_DESCRIPTORS
                 ? Optional.of(Diagnosis.warning(
                         subject + " may open only " + max + " files, which limits its connections", remedy))
                 : Optional.empty();
+    }
+
+    /** A busy cluster keeps its evicting limits full, so such a limit is worth a warning only if one user holds half of it. */
+    private static boolean isHarmful(JsonNode usage) {
+        return switch (usage.path("when_full").asText("refuses")) {
+            case "rotates" -> false;
+            case "evicts" ->
+                2 * usage.at("/holders/0/used").asLong() >= usage.path("max").asLong();
+            default -> true;
+        };
+    }
+
+    /** The commands that list and end what the largest holder has, if the node names a kind that can be released. */
+    private static Stream<String> releaseSteps(JsonNode usage) {
+        String holder = usage.at("/holders/0/user").asText();
+        String user = holder.endsWith(DELETED) ? holder.substring(0, holder.length() - DELETED.length()) : holder;
+        if (!usage.has("release") || !UserName.isValid(user)) {
+            return Stream.empty();
+        }
+        String kind = usage.path("release").asText();
+        return Stream.of(
+                "to see what " + user + " holds, run: parley user holdings " + user,
+                "to end those " + kind + ", run: parley user release " + user + " " + kind
+                        + (user.equals(holder) ? "" : " --deleted"));
     }
 }

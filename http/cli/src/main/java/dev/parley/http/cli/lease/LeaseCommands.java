@@ -1,5 +1,6 @@
 package dev.parley.http.cli.lease;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.client.failover.LeaseRenewer;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -9,7 +10,9 @@ import dev.parley.http.cli.shared.request.PagedListing;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.OneLine;
 import dev.parley.http.cli.shared.terminal.VerdictCommand;
+import dev.parley.http.message.Percent;
 import java.time.Duration;
+import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -52,11 +55,23 @@ public final class LeaseCommands {
             aliases = "ls",
             description = "Lists the leases, oldest first, with their id and time to live.")
     static final class ListLeases extends AskingCommand {
+        @Option(
+                names = "--owner",
+                paramLabel = "<user>",
+                description =
+                        "List only the leases of this user and of deleted users of this name, with their keys and locks.")
+        String owner = "";
+
         @Override
         public void run() {
-            Listing leases = Listing.table(
-                    lease -> lease.path("id").asText() + " " + lease.path("ttl").asText(), "id", "ttl", "remaining");
-            PagedListing.read(this, "/v1/leases?limit=1000", items -> print(items, leases));
+            Function<JsonNode, String> line =
+                    lease -> lease.path("id").asText() + " " + lease.path("ttl").asText();
+            boolean isByOwner = hasOption("--owner");
+            Listing leases = isByOwner
+                    ? Listing.table(line, "id", "ttl", "remaining", "owner", "keys", "locks")
+                    : Listing.table(line, "id", "ttl", "remaining");
+            String filter = isByOwner ? "&owner=" + Percent.encode(owner) : "";
+            PagedListing.read(this, "/v1/leases?limit=1000" + filter, items -> print(items, leases));
         }
     }
 

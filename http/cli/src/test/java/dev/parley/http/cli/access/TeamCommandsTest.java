@@ -253,4 +253,22 @@ final class TeamCommandsTest {
                         "a/b deleted  by admin  (was 2)")
                 .forEach(part -> assertContains(part, history));
     }
+
+    @Test
+    void anAdministratorListsAndEndsWhatADeletedUserLeft() {
+        as("admin", "role", "put", "leaky", "write key leaky/*");
+        as("admin", "user", "put", "leaky", "leaky");
+        as("admin", "token", "new", "leaky", "--out", directory.resolve("leaky").toString());
+        as("leaky", "kv", "put", "leaky/a", "1", "--ttl", "1h");
+        as("admin", "user", "remove", "leaky");
+
+        assertTrue(as("admin", "user", "holdings", "leaky").contains("leases 1 leaky (deleted)"));
+        assertTrue(as("admin", "lease", "list", "--owner", "leaky").contains("1h"));
+        assertTrue(run(false, "admin", "user", "release", "laeky", "leases").contains("there is no user laeky"));
+        assertTrue(run(false, "admin", "user", "release", "leaky", "leases", "hoks")
+                .contains("must be one of"));
+        assertTrue(
+                as("admin", "user", "release", "leaky", "leases", "--deleted").contains("released leases: 1"));
+        run(false, "admin", "kv", "get", "leaky/a");
+    }
 }

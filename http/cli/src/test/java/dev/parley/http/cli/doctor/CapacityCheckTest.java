@@ -53,4 +53,33 @@ final class CapacityCheckTest {
                         .map(Diagnosis::what)
                         .toList());
     }
+
+    private static ObjectNode held(ObjectNode load, String field, String limit, String holder, int amount) {
+        ObjectNode usage = load.withArrayProperty(field)
+                .addObject()
+                .put("limit", limit)
+                .put("used", 100)
+                .put("max", 100);
+        usage.putArray("holders").addObject().put("user", holder).put("used", amount);
+        return usage;
+    }
+
+    @Test
+    void theLargestHolderIsNamedWithTheCommandThatMakesRoom() {
+        ObjectNode load = JsonNodeFactory.instance.objectNode();
+        held(load, "limits", "leases", "bob (deleted)", 90).put("release", "leases");
+        held(load, "evicting_limits", "reports", "bob", 50).put("when_full", "evicts");
+        held(load, "evicting_limits", "remembered-responses", "bob", 49).put("when_full", "evicts");
+        held(load, "evicting_limits", "kept-reviews", "bob", 100).put("when_full", "rotates");
+
+        List<Diagnosis> findings = CapacityCheck.of("n1", path -> load);
+        assertEquals(
+                List.of(
+                        "the cluster uses 100 of 100 leases; bob (deleted) holds 90",
+                        "the cluster uses 100 of 100 reports; bob holds 50"),
+                findings.stream().map(Diagnosis::what).toList());
+        assertEquals(
+                "to end those leases, run: parley user release bob leases --deleted",
+                findings.getFirst().steps().getLast());
+    }
 }

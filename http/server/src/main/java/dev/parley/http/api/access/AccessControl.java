@@ -5,6 +5,7 @@ import dev.parley.http.api.access.Authenticator.Proof;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.UserLimit;
 import dev.parley.http.api.cluster.InternalAnswers;
+import dev.parley.http.api.cluster.LimitMeters;
 import dev.parley.http.api.route.RouteRights.Openness;
 import dev.parley.http.api.settings.Environment;
 import dev.parley.http.api.settings.HttpConfig;
@@ -22,6 +23,8 @@ import dev.parley.http.oidc.ProviderClient;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Permission;
 import dev.parley.store.command.Submission;
+import dev.parley.store.data.Claimant;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.DamagedTables;
 import dev.parley.store.view.Access.Mode;
@@ -381,9 +384,23 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
 
     private Optional<Proof> proofOf(String authorization, String address, Reported reported) {
         return authorization.startsWith(Ticket.SCHEME)
-                ? tickets.redeem(authorization.substring(Ticket.SCHEME.length()))
-                        .flatMap(authenticator::again)
+                ? redeem(authorization.substring(Ticket.SCHEME.length()), reported)
                 : check(authorization, address, reported);
+    }
+
+    private Optional<Proof> redeem(String ticket, Reported reported) {
+        try {
+            return tickets.redeem(ticket, credential -> authenticator
+                            .again(credential)
+                            .map(proof -> claimant(proof.user()))
+                            .orElse(Claimant.ANONYMOUS))
+                    .flatMap(authenticator::again);
+        } catch (Problem full) {
+            if (reported != Reported.NOTHING && enforces()) {
+                throw full;
+            }
+            return Optional.empty();
+        }
     }
 
     /** What a page puts into the address of a stream, see {@link Tickets}. While no rights count, it stands for nobody. */
@@ -457,6 +474,17 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
     @Override
     public Object basis() {
         return rights.basis();
+    }
+
+    @Override
+    public Claimant claimant(String user) {
+        return enforces() ? new Claimant(user, rights.of(user).isUnlimited()) : Claimant.ANONYMOUS;
+    }
+
+    /** Reports the limit on used tickets. */
+    public void reportTo(LimitMeters limits) {
+        limits.track(CountedLimit.USED_TICKETS, tickets::usedCount, () -> Tickets.USED_MAX)
+                .heldBy(tickets::largestHolders);
     }
 
     @Override

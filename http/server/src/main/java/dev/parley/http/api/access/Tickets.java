@@ -2,15 +2,25 @@ package dev.parley.http.api.access;
 
 import dev.parley.http.api.cluster.Signer;
 import dev.parley.http.message.Numbers;
+import dev.parley.http.message.Problem;
+import dev.parley.http.message.ProblemType;
+import dev.parley.http.message.ShortageProblems;
+import dev.parley.store.data.Claimant;
+import dev.parley.store.data.CountedLimit;
+import dev.parley.store.data.HolderAccount;
+import dev.parley.store.data.Holding;
 import dev.parley.store.data.MemoryBudget;
+import dev.parley.store.data.Reserve;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
@@ -28,16 +38,19 @@ final class Tickets {
     /** That were used within {@link #VALID_FOR}. When there are more, no others are taken: a used one must not be forgotten. */
     static final int USED_MAX = (int) (MemoryBudget.USED_TICKETS.bytes() / USED_BYTES);
 
+    private static final Reserve RESERVE = Reserve.within(CountedLimit.USED_TICKETS, USED_MAX);
+
     private static final int RANDOM_BYTES = 12;
     private static final String SIGNED_AS = "ticket.";
 
     /** @param id the first 64 random bits, so that a long credential takes no more memory than a short one */
-    private record Used(long expires, long id) {}
+    private record Used(long expires, long id, String user) {}
 
     /** Ordered by expiry, so that a ticket from a clock that was ahead does not keep later ones from being forgotten. */
     private final NavigableSet<Used> used =
             new TreeSet<>(Comparator.comparingLong(Used::expires).thenComparingLong(Used::id));
 
+    private final HolderAccount holders = new HolderAccount();
     private final RandomGenerator random;
     private final LongSupplier epochMillis;
     private final Signer signer;
@@ -60,8 +73,13 @@ final class Tickets {
         return content + "." + signer.sign(SIGNED_AS + content);
     }
 
-    /** What a ticket stands for, the first time that it is shown here. */
-    Optional<String> redeem(String text) {
+    /**
+     * What a ticket stands for, the first time that it is shown here.
+     *
+     * @param claimantOf finds the user of a credential
+     * @throws Problem if there is no room to remember the ticket, which then stays unused
+     */
+    Optional<String> redeem(String text, Function<String, Claimant> claimantOf) {
         int end = text.lastIndexOf('.');
         if (end < 0 || !signer.hasSigned(SIGNED_AS + text.substring(0, end), text.substring(end + 1))) {
             return Optional.empty();
@@ -69,16 +87,40 @@ final class Tickets {
         String content = text.substring(0, end);
         String[] parts = content.split("\\.", -1);
         long expires = Numbers.parse(parts[1]).orElse(0L);
-        return expires > epochMillis.getAsLong() && isFirst(HexFormat.fromHexDigitsToLong(parts[2], 0, 16), expires)
-                ? Optional.of(new String(Base64.getUrlDecoder().decode(parts[0]), StandardCharsets.UTF_8))
-                : Optional.empty();
+        if (expires <= epochMillis.getAsLong()) {
+            return Optional.empty();
+        }
+        String credential = new String(Base64.getUrlDecoder().decode(parts[0]), StandardCharsets.UTF_8);
+        long id = HexFormat.fromHexDigitsToLong(parts[2], 0, 16);
+        return isFirst(id, expires, claimantOf.apply(credential)) ? Optional.of(credential) : Optional.empty();
     }
 
-    private synchronized boolean isFirst(long id, long expires) {
+    private synchronized boolean isFirst(long id, long expires, Claimant claimant) {
+        forgetExpired();
+        // All tickets of a user share one copy of the name, so that a long name takes no more memory than a short one.
+        var ticket = new Used(expires, id, claimant.user().intern());
+        if (used.contains(ticket)) {
+            return false;
+        }
+        holders.tryAdd(RESERVE, claimant, 1).ifPresent(shortage -> {
+            throw ShortageProblems.of(ProblemType.UNAUTHENTICATED, shortage).withHeader("WWW-Authenticate", "Bearer");
+        });
+        return used.add(ticket);
+    }
+
+    private void forgetExpired() {
         long now = epochMillis.getAsLong();
         while (!used.isEmpty() && used.first().expires() <= now) {
-            used.pollFirst();
+            holders.add(used.removeFirst().user(), -1);
         }
-        return used.size() < USED_MAX && used.add(new Used(expires, id));
+    }
+
+    synchronized int usedCount() {
+        forgetExpired();
+        return used.size();
+    }
+
+    List<Holding> largestHolders() {
+        return holders.largestUsers();
     }
 }

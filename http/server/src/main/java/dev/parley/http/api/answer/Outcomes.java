@@ -7,6 +7,7 @@ import dev.parley.http.message.LeaseIds;
 import dev.parley.http.message.Percent;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
+import dev.parley.http.message.ShortageProblems;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Command.Precondition;
 import dev.parley.store.command.Command.Precondition.Match;
@@ -16,6 +17,7 @@ import dev.parley.store.command.LockCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ProcessCommand;
 import dev.parley.store.command.QuotaCommand;
+import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.LeaseId;
 import dev.parley.store.data.Shortage;
@@ -380,10 +382,22 @@ public final class Outcomes {
                         "Too many requests are waiting on this node. Try again later. The setting"
                                 + " requests.queue-max limits the number of queued writes.");
             case LEASES_FULL ->
-                Problem.of(
-                        ProblemType.NODE_FULL,
-                        "The cluster has as many leases as fit into this node's memory, apart from a reserve for users who"
-                                + " hold few. Revoke leases, share one lease among several keys, or give the nodes more memory.");
+                ShortageProblems.naming(
+                        Problem.of(
+                                ProblemType.NODE_FULL,
+                                "The cluster has as many leases as fit into this node's memory. Revoke leases, share one lease"
+                                        + " among several keys, or give the nodes more memory."),
+                        CountedLimit.LEASES,
+                        false);
+            case LEASE_SHARE_USED ->
+                ShortageProblems.naming(
+                        Problem.of(
+                                ProblemType.NODE_FULL,
+                                "You have used up your share of the leases that fit into this node's memory, and the rest is"
+                                        + " reserved for other users. The leases of a deleted user with your name count as"
+                                        + " yours. Revoke leases, or share one lease among several keys."),
+                        CountedLimit.LEASES,
+                        true);
             case LOG_FULL ->
                 Problem.of(
                         ProblemType.LOG_FULL,

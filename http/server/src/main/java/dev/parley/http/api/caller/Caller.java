@@ -10,6 +10,7 @@ import dev.parley.store.access.Need;
 import dev.parley.store.access.Permission;
 import dev.parley.store.access.Verb;
 import dev.parley.store.command.Submission;
+import dev.parley.store.data.Claimant;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.MapView;
 import dev.parley.store.view.Access;
@@ -44,6 +45,11 @@ public final class Caller {
         /** Whether the wall clock has reached this Unix time. Never blocks. */
         default boolean hasPassed(long epochMillis) {
             return false;
+        }
+
+        /** As {@link Caller#claimant}. */
+        default Claimant claimant(String user) {
+            return Claimant.ANONYMOUS;
         }
 
         /** As {@link Caller#take}. */
@@ -191,6 +197,11 @@ public final class Caller {
     public Runnable take(UserLimit limit) {
         boolean counts = !user.isEmpty() && !user.equals(Submission.OPERATOR);
         return counts ? judge.take(user, limit) : () -> {};
+    }
+
+    /** The caller's claim to the reserves of this node's limits. Nobody has one unless access control is enforced. */
+    public Claimant claimant() {
+        return user.isEmpty() ? Claimant.ANONYMOUS : judge.claimant(user);
     }
 
     /** The submission as this caller sends it. */

@@ -100,8 +100,8 @@ public final class OtherNodeResource implements Resource {
         Caller caller = ApiRequest.of(ctx).caller();
         Answer answer = answer(ctx, "/v1/load");
         return rewritten(answer, load -> {
-            for (JsonNode usage : load.path("limits")) {
-                if (usage.path("holders") instanceof ArrayNode holders) {
+            for (JsonNode found : load.findValues("holders")) {
+                if (found instanceof ArrayNode holders) {
                     holders.removeIf(
                             holder -> !caller.seesHoldingsOf(holder.path("user").asText("-")));
                 }

@@ -75,7 +75,9 @@ public enum RefusalReason {
         return switch (result) {
             case Replica.Result.NotApplied(var why)
             when why == Replica.Refusal.ENSEMBLE_QUOTA -> Optional.of(ZOOKEEPER_QUOTA);
-            case Replica.Result.NotApplied(var why) when why == Replica.Refusal.LEASES_FULL -> Optional.of(NODE_FULL);
+            case Replica.Result.NotApplied(var why)
+            when why == Replica.Refusal.LEASES_FULL || why == Replica.Refusal.LEASE_SHARE_USED ->
+                Optional.of(NODE_FULL);
             case Replica.Result.Decided decided
             when decided.outcome() instanceof Outcome.QuotaExceeded -> Optional.of(QUOTA_EXCEEDED);
             default -> Optional.empty();

@@ -10,11 +10,13 @@ import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
+import dev.parley.http.message.ShortageProblems;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.Submission;
 import dev.parley.store.config.ChangeFootprint;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Shortage;
 import dev.parley.store.replica.Replica.Refusal;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.turns.Turns;
@@ -94,7 +96,8 @@ public final class ChangeAttempts {
      * @throws Problem if the computation refuses the change, or if the change gets no turn
      */
     public Optional<ConfigProposer.Proposed> run(ChangeComputation computation) {
-        try (ChangeTurn turn = queue.newTurn(computation.paths(), latestStart, () -> charge(computation))) {
+        try (ChangeTurn turn = queue.newTurn(
+                request.caller().claimant(), computation.paths(), latestStart, () -> charge(computation))) {
             for (long attempt = 0; ; attempt++) {
                 Optional<Result> result = remembered(attempt);
                 if (result.isEmpty()) {
@@ -123,7 +126,7 @@ public final class ChangeAttempts {
             footprint = computation.footprint(read.view());
         }
         turn.await(footprint).ifPresent(why -> {
-            throw withoutTurn(why);
+            throw turn.shortage().map(ChangeAttempts::withoutRoom).orElseGet(() -> withoutTurn(why));
         });
     }
 
@@ -178,6 +181,12 @@ public final class ChangeAttempts {
             request.heap().require(bytes - chargedBytes);
             chargedBytes = bytes;
         }
+    }
+
+    private static Problem withoutRoom(Shortage shortage) {
+        return shortage.isOwnShare()
+                ? ShortageProblems.of(ProblemType.QUEUE_FULL, shortage)
+                : ShortageProblems.naming(withoutTurn(Refusal.QUEUE_FULL), shortage.limit(), false);
     }
 
     private static Problem withoutTurn(Refusal why) {

@@ -6,22 +6,23 @@ import dev.parley.coordination.gossip.group.GroupMember;
 import dev.parley.coordination.gossip.group.Groups;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.CountedLimit;
+import dev.parley.store.data.HolderAccount;
+import dev.parley.store.data.Reserve;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /** What clients of chat share at this node. Any thread. */
 public record ChatService(
-        Chat chat, Groups groups, LongSupplier nanos, BooleanSupplier stopping, AtomicInteger clients) {
-    /** Of WebSocket clients of one node. */
-    static final int CLIENTS_MAX = CountedLimit.CHAT_CLIENTS.max();
+        Chat chat, Groups groups, LongSupplier nanos, BooleanSupplier stopping, HolderAccount clients) {
+    /** The limit on the WebSocket clients of one node. */
+    static final Reserve CLIENT_LIMIT = Reserve.above(CountedLimit.CHAT_CLIENTS);
 
     private static final String CLIENTS = "chat_clients";
 
     public ChatService(Chat chat, Groups groups, LongSupplier nanos, BooleanSupplier stopping) {
-        this(chat, groups, nanos, stopping, new AtomicInteger());
+        this(chat, groups, nanos, stopping, new HolderAccount());
     }
 
     /** No group that a client can name. */

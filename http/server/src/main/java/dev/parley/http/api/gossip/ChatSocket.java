@@ -16,6 +16,9 @@ import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.chat.ChatMessage;
+import dev.parley.store.data.Claimant;
+import dev.parley.store.data.CountedLimit;
+import dev.parley.store.data.Shortage;
 import dev.parley.store.replica.Replica;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,7 +39,7 @@ final class ChatSocket implements WebSocketHandler {
     private static final int NOTES_MAX = 500;
 
     /** All clients of a node may leave one by one and come back. */
-    private static final int PRESENCE_CHANGES_MAX = 2 * ChatService.CLIENTS_MAX;
+    private static final int PRESENCE_CHANGES_MAX = 2 * CountedLimit.CHAT_CLIENTS.max();
 
     private static final long WRITE_MILLIS_MAX = 10_000;
     private static final Duration SLICE = Duration.ofMillis(250);
@@ -52,6 +55,7 @@ final class ChatSocket implements WebSocketHandler {
     private final ChatService desk;
     private final Replica replica;
     private final Caller caller;
+    private final Claimant claimant;
     private final String room;
     private final String user;
     private final Optional<ChatPosition> after;
@@ -83,6 +87,7 @@ final class ChatSocket implements WebSocketHandler {
         this.desk = desk;
         this.replica = replica;
         this.caller = caller;
+        this.claimant = caller.claimant();
         this.origin = new Chat.Origin(caller.user());
         this.room = room;
         this.user = user;
@@ -100,10 +105,13 @@ final class ChatSocket implements WebSocketHandler {
         session = opened;
         open = true;
         heardNanos = desk.nanos().getAsLong();
-        if (desk.clients().incrementAndGet() > ChatService.CLIENTS_MAX) {
-            session.close(WebSocketClosing.OVERLOADED, "too many clients");
+        Optional<Shortage> shortage = desk.clients().tryAdd(ChatService.CLIENT_LIMIT, claimant, 1);
+        if (shortage.isPresent()) {
+            String whose = shortage.get().isOwnShare() ? "your share" : "this node's limit";
+            session.close(WebSocketClosing.OVERLOADED, "too many clients: " + whose + " of chat-clients is used up");
             return;
         }
+        memberships.add(desk.clients().release(claimant.user(), 1)::run);
         Chat.Follower follower = desk.chat().follow(room, after, HISTORY, ChatResource.MISSED_MAX, origin);
         memberships.add(desk.listen(room, this::presence));
         memberships.add(desk.enter(room, user));
@@ -313,7 +321,6 @@ final class ChatSocket implements WebSocketHandler {
             return; // it broke before it was opened
         }
         open = false;
-        desk.clients().decrementAndGet();
         for (AutoCloseable membership : memberships) {
             try {
                 membership.close();

@@ -3,6 +3,7 @@ package dev.parley.http.api.gossip;
 import dev.parley.coordination.gossip.group.GroupEvent;
 import dev.parley.coordination.gossip.group.GroupMember;
 import dev.parley.coordination.gossip.group.Groups;
+import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.poll.EventWriter;
 import dev.parley.http.api.route.ApiRequest;
@@ -16,13 +17,14 @@ import dev.parley.http.message.JsonReader;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
-import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.http.message.Times;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Claimant;
+import dev.parley.store.data.Shortage;
 import dev.parley.store.memory.MemoryAccount;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.Access;
@@ -93,15 +95,12 @@ public final class GroupResource implements Resource {
         Bytes content = request.body(Groups.DATA_BYTES_MAX);
         Bytes data = content.size() == 0 ? Bytes.EMPTY : JsonReader.compact(request, content, Groups.DATA_BYTES_MAX);
         groups.userOf(place.group(), place.member()).ifPresent(owner -> requireOwn(request, place, owner));
-        return switch (groups.keepAlive(place.group(), place.member(), user(request), data, ttl)) {
-            case JOINED ->
+        Claimant claimant = request.caller().claimant();
+        return switch (groups.keepAlive(place.group(), place.member(), user(request), data, ttl, claimant)) {
+            case Groups.Kept.Joined() ->
                 member(201, place).header("Location", "/v1/groups/" + place.group() + "/members/" + place.member());
-            case KEPT_ALIVE -> member(200, place);
-            case REFUSED ->
-                throw Problem.of(
-                        ProblemType.LIMIT_REACHED,
-                        "This node has reached its limit of " + Groups.OWN_MAX + " group members or "
-                                + Groups.OWN_BYTES_MAX + " bytes of member names and data. Join through another node.");
+            case Groups.Kept.KeptAlive() -> member(200, place);
+            case Groups.Kept.Refused(Shortage shortage) -> throw Outcomes.limitReached(shortage);
         };
     }
 

@@ -23,6 +23,7 @@ import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
+import dev.parley.store.access.UserName;
 import dev.parley.store.access.Verb;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.LeaseCommand;
@@ -33,16 +34,19 @@ import dev.parley.store.data.MapView;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Leases;
 import dev.parley.store.view.Leases.Lease;
+import dev.parley.store.view.Locks;
+import dev.parley.store.view.Ownership;
 import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** {@code /v1/leases}: what keys can be tied to, so that they die with their owner. */
 public final class LeaseResource implements Resource {
     private static final List<String> LIST_PARAMETERS =
-            List.of("limit", "after", "consistency", "min_revision", "timeout");
+            List.of("limit", "after", "owner", "consistency", "min_revision", "timeout");
     private static final int LIMIT_DEFAULT = 100;
     private static final int PAGE_BYTES_MAX = 8 << 20;
 
@@ -130,17 +134,29 @@ public final class LeaseResource implements Resource {
                 .flatMap(LeaseIds::parse)
                 .orElseGet(() -> params.number("after", 0, Numbers.MAX).orElse(0L));
         long limit = params.number("limit", 1, Limits.RANGE_ITEMS_MAX).orElse((long) LIMIT_DEFAULT);
+        Optional<String> owner = params.text("owner");
+        if (owner.isPresent() && !UserName.isValid(owner.get())) {
+            throw Problem.parameter("owner", "owner must be the name of a user.");
+        }
+        owner.filter(name -> !name.equals(request.caller().user()))
+                .ifPresent(name -> request.caller().require(Need.of(Verb.READ, AccessKind.ACCESS, name)));
         ReadLevel level = ReadLevel.of(params);
         try (OpenRead read = level.open(request.replica())) {
             Caller caller = request.caller();
             List<Lease> page = new ArrayList<>();
-            Leases.visit(read.view(), lease -> {
-                // They come in the order of their ids.
-                if (Long.compareUnsigned(lease.id(), after) > 0 && caller.seesLease(read.view(), lease.id())) {
+            Predicate<Lease> collect = lease -> {
+                if (caller.seesLease(read.view(), lease.id())) {
                     page.add(lease);
                 }
                 return page.size() <= limit;
-            });
+            };
+            if (owner.isPresent()) {
+                Predicate<String> isOwner =
+                        stored -> Ownership.nameOf(stored).equals(owner.get()) && caller.seesHoldingsOf(stored);
+                Leases.visitOwned(read.view(), after, isOwner, collect);
+            } else {
+                Leases.visitAfter(read.view(), after, collect);
+            }
             return read.mark(Answer.json(200, list(request.caller(), read, page, limit)));
         }
     }
@@ -168,6 +184,16 @@ public final class LeaseResource implements Resource {
         json.object().name("id").text(Long.toString(lease.id()));
         json.name("ttl").text(Durations.format(lease.ttl()));
         json.name("remaining").text(Durations.format(lease.left()));
+        Access.ownerOfLease(view, lease.id()).filter(caller::seesHoldingsOf).ifPresent(owner -> json.name("owner")
+                .text(owner));
+        if (lease.claims() > 0) {
+            json.name("locks").array();
+            Locks.claimedBy(view, lease.id()).stream()
+                    .distinct()
+                    .filter(lock -> caller.sees(AccessKind.LOCK, lock.name()))
+                    .forEach(lock -> json.text(lock.toString()));
+            json.endArray();
+        }
         List<Key> keys = Leases.keys(view, lease.id());
         List<Key> shown = keys.stream()
                 .filter(key -> caller.may(Need.of(Verb.READ, AccessKind.KEY, key)))

@@ -135,11 +135,9 @@ final class MetricsResourceTest {
         String scrape = server.get("/metrics").body();
         String manual = Files.readString(Path.of("../../docs/reference/limits.md"));
         for (CountedLimit limit : CountedLimit.values()) {
-            if (limit.whenFull() != CountedLimit.WhenFull.REFUSES) {
-                continue;
-            }
+            String gauge = limit.whenFull() == CountedLimit.WhenFull.REFUSES ? "parley_limit" : "parley_evicting_limit";
             String label = "{limit=\"" + limit.text() + "\"}";
-            assertTrue(value(scrape, "parley_limit_used" + label) < value(scrape, "parley_limit_max" + label), label);
+            assertTrue(value(scrape, gauge + "_used" + label) < value(scrape, gauge + "_max" + label), label);
             assertTrue(manual.contains("`" + limit.text() + "`"), label);
         }
         assertEquals(1, value(scrape, "parley_limit_used{limit=\"channels\"}"));
