@@ -2,11 +2,8 @@ package dev.parley.http.kubernetes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.parley.http.cli.cert.CertCommands;
-import dev.parley.http.cli.shared.terminal.CommandGroup;
+import dev.parley.http.cli.fixture.CommandRun;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,11 +39,9 @@ record DocumentedSecrets(Path folder) {
         StandIn.write(home.resolve("bin/kubectl"), KUBECTL);
         String create = commands.substring(0, commands.indexOf("openssl"));
         String[] arguments = StandIn.run(List.of("bash", "-euc", create), home, List.of(), Map.of()).stream()
-                .skip(1)
                 .map(word -> word.equals("pki") ? pki : word)
                 .toArray(String[]::new);
-        var cert = CommandGroup.expand(CertCommands.line(), List.of()).setOut(new PrintWriter(Writer.nullWriter()));
-        assertEquals(0, cert.execute(arguments));
+        assertEquals(0, CommandRun.exitCodeOf(arguments));
         StandIn.run(List.of("bash", "-euc", commands), home, List.of(home.resolve("bin")), Map.of());
         return new DocumentedSecrets(home.resolve("secrets").toAbsolutePath());
     }
