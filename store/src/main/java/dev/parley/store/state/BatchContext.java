@@ -27,6 +27,7 @@ import dev.parley.store.view.Leases;
 import dev.parley.store.view.Leases.Lease;
 import dev.parley.store.view.LimitCheck;
 import dev.parley.store.view.Quotas;
+import dev.parley.store.view.RememberedAnswers;
 import dev.parley.store.view.ShareAccounts;
 import dev.parley.store.view.ShareQueue;
 import java.util.ArrayList;
@@ -49,6 +50,7 @@ final class BatchContext {
     private final Map<ShareQueue.Kind, ShareAccounts> shares;
     private Optional<HookBacklogs> hookBacklogs = Optional.empty();
     private final ApplyCache cache;
+    private Optional<Boolean> mayHaveOldAnswers = Optional.empty();
     private String user = "";
     private String comment = "";
 
@@ -224,6 +226,14 @@ final class BatchContext {
     /** Must not be changed below {@link EntryCodec#LEVEL_OF_SHARES}. */
     ShareQueue shareQueue(ShareQueue.Kind kind) {
         return new ShareQueue(map, shares.computeIfAbsent(kind, missing -> ShareAccounts.load(unkept(), missing)));
+    }
+
+    /** Read once for the batch, because every write with an Idempotency-Key asks. */
+    boolean mayHaveOldAnswers() {
+        if (mayHaveOldAnswers.isEmpty()) {
+            mayHaveOldAnswers = Optional.of(RememberedAnswers.mayHaveOld(map));
+        }
+        return mayHaveOldAnswers.get();
     }
 
     /** Notes who asks for the next command, and why. */

@@ -145,7 +145,7 @@ public final class StateMachine {
 
     private static Outcome decideOnce(BatchContext run, Submission submission, Idempotency request) {
         RememberedAnswers.Slot slot = RememberedAnswers.slotOf(run.formatLevel(), request.key(), run::creationOfUser);
-        Optional<Outcome> recalled = RememberedAnswers.recall(run.map(), slot, request);
+        Optional<Outcome> recalled = RememberedAnswers.recall(run.map(), slot, request, run.mayHaveOldAnswers());
         if (recalled.isPresent()) {
             return recalled.get();
         }

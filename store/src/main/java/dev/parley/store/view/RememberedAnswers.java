@@ -95,17 +95,21 @@ public final class RememberedAnswers {
 
     /** Whether a request under this Idempotency-Key was answered, as far as the view reaches. */
     public static boolean has(MapView view, String idempotencyKey) {
-        return stored(view, slotOf(view, idempotencyKey)).isPresent();
+        return stored(view, slotOf(view, idempotencyKey), true).isPresent();
     }
 
     /** The first answer, or the refusal of a key used for something else; empty when the key is new. */
     public static Optional<Outcome> find(MapView view, Idempotency request) {
-        return recall(view, slotOf(view, request.key()), request);
+        return recall(view, slotOf(view, request.key()), request, true);
     }
 
-    /** As {@link #find}. No answer is past its time, because only a tick advances the age, and that tick forgets the expired ones. */
-    public static Optional<Outcome> recall(MapView view, Slot slot, Idempotency request) {
-        return stored(view, slot).map(answer -> {
+    /**
+     * As {@link #find}. No answer is past its time, because only a tick advances the age, and that tick forgets the expired ones.
+     *
+     * @param mayBeOld false spares the search for an answer from before level 13, see {@link #mayHaveOld}
+     */
+    public static Optional<Outcome> recall(MapView view, Slot slot, Idempotency request, boolean mayBeOld) {
+        return stored(view, slot, mayBeOld).map(answer -> {
             boolean sameRequest = answer.fingerprint().equals(request.fingerprint());
             return sameRequest
                     ? new Outcome.Replayed(answer.revision(), answer.outcome())
@@ -113,12 +117,18 @@ public final class RememberedAnswers {
         });
     }
 
-    private static Optional<Answer> stored(MapView view, Slot slot) {
+    /** Whether answers from before level 13 may remain. Those have no holder, and a batch at a later level adds none. */
+    public static boolean mayHaveOld(MapView view) {
+        Order order = Order.in(view);
+        return order.first() < order.next();
+    }
+
+    private static Optional<Answer> stored(MapView view, Slot slot, boolean mayBeOld) {
         Optional<Bytes> content = view.cell(slot.cell());
-        if (content.isPresent() || slot.creationOfUser() == 0) {
+        if (content.isPresent() || slot.creationOfUser() == 0 || !mayBeOld) {
             return content.map(Answer::decode);
         }
-        // An answer from before the upgrade is stored under the name alone, which an earlier user may have had.
+        // An answer from before level 13 is stored under the name alone, which an earlier user may have had.
         return view.cell(cellOf(slot.key(), 0))
                 .map(Answer::decode)
                 .filter(answer -> answer.revision() >= slot.creationOfUser());

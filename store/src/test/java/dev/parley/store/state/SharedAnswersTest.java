@@ -118,6 +118,15 @@ final class SharedAnswersTest {
     }
 
     @Test
+    void aResponseFromBeforeUsersHadIdentitiesSurvivesAnUpgradeToTheShares() {
+        var old = new TeamCluster(EntryCodec.LEVEL_OF_PLANS - 1, EntryCodec.FORMAT_LEVEL);
+        old.script.run(once("ann", "pay", SMALL));
+        old.raise(EntryCodec.LEVEL_OF_SHARES);
+
+        assertInstanceOf(Outcome.Replayed.class, old.script.run(once("ann", "pay", SMALL)));
+    }
+
+    @Test
     void theLargestResponseOfAllIsRememberedToo() {
         upgrade();
         cluster.operate(StateScript.put("larger", "x".repeat(260_000)));
