@@ -197,7 +197,7 @@ function watchers(key, signal) {
       fill(note, others > 0 && `watched by ${number(others)} ${others === 1 ? 'client' : 'clients'} on this node`);
     } catch { /* this takes a right of its own, and the value is shown without it */ }
   });
-  return note;
+  return whileCurrent(note);
 }
 
 const covers = ({ key: one, prefix, start = '', end }, key) => (one !== undefined ? one === key

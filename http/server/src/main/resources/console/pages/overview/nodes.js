@@ -51,7 +51,8 @@ export function nodeTable(signal, changed) {
         if (!cells[1].dataset.busy) fill(cells[1], whileCurrent(stateBadge(member, hasQuorum), badge('unknown')));
         fill(cells[2], member.version ?? '–');
         fill(cells[3], applied ?? '–');
-        const behind = applied === undefined ? null : Math.max(0, revision - applied);
+        // A node without a quorum does not know the newest revision.
+        const behind = applied === undefined || !hasQuorum ? null : Math.max(0, revision - applied);
         fill(cells[4], behind === null ? '–' : behind === 0 ? h('span.soft', 'none') : count(behind, 'revision'));
         fill(cells[7], member.since ? when(member.since) : 'not connected');
         if (!row.isConnected) body.append(row);
