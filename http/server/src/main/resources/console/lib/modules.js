@@ -1,5 +1,5 @@
-// Loads the modules that the console needs only later. A browser remembers a failed import until the document is loaded again, so an import
-// is attempted only while the node responds.
+// Loads the modules that the console needs only later. Some browsers remember a failed import until the document is loaded again, so an
+// import is attempted only while the node responds.
 import { fetchRaw, Problem } from './api.js';
 
 const loaded = new Set();

@@ -1,10 +1,11 @@
 // Hooks, which send events to a URL.
 import { at, get, write } from '../lib/api.js';
 import { fill, h, refill } from '../lib/dom.js';
-import { moment } from '../lib/format.js';
+import { count, moment } from '../lib/format.js';
 import { ask, badge, button, confirm, empty, field, heading, loading, menu, table, toast } from '../lib/parts.js';
 import { may, maySome } from '../lib/permissions.js';
 import { poll } from '../lib/refresh.js';
+import { when } from '../lib/times.js';
 
 const POLL_MILLIS = 3000;
 const FORMATS = { json: 'JSON, for a program', slack: 'Slack', mattermost: 'Mattermost', teams: 'Microsoft Teams', 'google-chat': 'Google Chat', discord: 'Discord' };
@@ -19,18 +20,24 @@ export function open({ root, signal }) {
       { name: 'Limited to', cell: ({ prefix, profiles = [] }) => h('span', profiles.map((profile) => badge(profile)), prefix && h('code', prefix)) },
       { name: 'URL', kind: 'mono', cell: ({ url, url_hidden: isHidden }) => (isHidden ? url.replace('#hidden', '…') : url) },
       { name: 'Format', cell: ({ format = 'json', warning }) => h('span', badge(format, warning ? 'warn' : undefined), warning && ` ${warning}`) },
-      { name: 'Delivery', cell: delivery },
+      { name: 'Delivery', cell: (hook) => [delivery(hook), losses(hook)] },
       { name: '', cell: (hook) => may('manage', 'hook', hook.id) && menu('', [['Edit…', () => edit(hook).then(load)], ['Send a test…', () => sendTest(hook.id)], ['Delete…', () => remove(hook.id).then(load), { icon: 'trash', kind: 'danger' }]], { label: `Actions for ${hook.id}`, kind: 'quiet' }) },
     ], hooks));
   const load = poll({ what: 'hooks', signal, millis: POLL_MILLIS, place: list, load: async () => (await get('/v1/hooks', {}, signal)).hooks, draw: show });
   fill(root, heading('Hooks', maySome('manage', 'hook') && button('New hook', () => edit({ event: '*' }).then(load), { icon: 'plus', kind: 'primary' })), list);
 }
 
-function delivery({ silent, last_result: last }) {
+function delivery({ silent, last_result: last, missed_events: missed }) {
   if (silent) return h('span', badge('blocked', 'warn'), ` ${silent}`);
   if (!last) return badge('no result yet');
+  // A last call that succeeded must not hide a loss.
+  if (last.delivered && missed) return null;
   const title = `Node ${last.node} sent ${last.event} on ${moment(last.at)}.`;
   return h('span', { title }, last.delivered ? badge('delivered', 'good') : [badge('failing, will retry', 'bad'), ` ${last.error}`]);
+}
+
+function losses({ missed_events: missed, last_missed_at: lastMissed }) {
+  return missed > 0 && h('div', badge(`missed ${count(missed, 'event')}`, 'bad'), ' The last one was dropped ', when(lastMissed), '. Saving the hook resets the count.');
 }
 
 async function edit(hook) {

@@ -528,10 +528,9 @@ final class ConsoleBrowserTest {
         others("POST", "/v1/semaphores/pool", "{\"owner\":\"bob\",\"ttl\":\"1h\",\"limit\":3}");
         others("POST", "/v1/elections/scheduler", "{\"candidate\":\"a\",\"ttl\":\"1h\",\"value\":\"<b>a</b>:8080\"}");
         visit("leases");
-        assertThat(row("ann holds")).containsText("ann holds the lock nightly-report");
-        assertThat(row("bob holds")).containsText("bob holds the semaphore pool");
-        assertThat(row("a leads")).containsText("a leads the election scheduler");
-        assertThat(row("ann holds")).not().containsText("pool");
+        for (String lock : List.of("lock/nightly-report", "semaphore/pool", "election/scheduler")) {
+            assertThat(row(lock).getByRole(AriaRole.LINK)).hasText(lock);
+        }
         visit("coordination");
         assertThat(row("pool")).containsText("1 of 3 permits in use");
         assertThat(row("scheduler")).containsText("<b>a</b>:8080");
@@ -690,6 +689,13 @@ final class ConsoleBrowserTest {
             var result = new RecordHookResult("chat", server.revision(), "config_changed", "HTTP 400");
             server.node().replica().submit(Submission.of(result), Duration.ofSeconds(30));
             assertThat(row("chat")).containsText("HTTP 400");
+
+            page.route("**/v1/hooks", route -> route.fulfill(new Route.FulfillOptions().setBody("""
+                    {"hooks":[{"id":"chat","event":"*","url":"http://127.0.0.1:9/key","missed_events":1200,
+                      "last_missed_at":"2026-01-01T00:00:00Z",
+                      "last_result":{"delivered":true,"at":"2026-01-01T00:00:01Z","node":"n1","event":"node_left"}}]}""")));
+            assertThat(row("chat")).containsText("missed 1,200 events");
+            assertThat(row("chat")).not().containsText("delivered");
         }
     }
 

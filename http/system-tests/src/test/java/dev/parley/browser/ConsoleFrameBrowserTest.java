@@ -48,6 +48,7 @@ final class ConsoleFrameBrowserTest {
         aNewTabIsSignedInAndAnAbsentOneIsSignedOut();
         aWaitingChangeIsNotSentForAnotherUser();
         aTabThatReturnsEndsTheWaitOfANewOne();
+        aLeaseShowsItsOwner();
     }
 
     private void oneSignInEndsTheWaitOfTwoTabs() throws IOException {
@@ -139,6 +140,12 @@ final class ConsoleFrameBrowserTest {
         assertThat(waiting.getByRole(AriaRole.DIALOG)).containsText("Sign in");
         first.navigate(url("/console/"));
         assertSignedIn(waiting, "admin");
+    }
+
+    private void aLeaseShowsItsOwner() throws IOException {
+        node.server().post("/v1/leases", "{\"ttl\":\"1h\"}", node.header("admin"));
+        first.navigate(url("/console/leases"));
+        assertThat(first.locator("td[data-name=Owner]")).hasText("admin");
     }
 
     /** Without an opener, the new tab gets no copy of sessionStorage. */

@@ -14,6 +14,7 @@ import dev.parley.fixture.ParleyProcess;
 import dev.parley.http.TestPorts;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +83,7 @@ final class ConsoleOutageBrowserTest {
 
         assertShows(overview, "healthy");
         assertShows(overview, "leader");
-        assertShows(leases, "ann holds the lock report");
+        assertShows(leases, "lock/report");
         assertShows(keys, "version 1");
         List.of(overview, leases, keys).forEach(ConsoleOutageBrowserTest::assertCurrent);
     }
@@ -100,7 +101,7 @@ final class ConsoleOutageBrowserTest {
         leases.unrouteAll();
         assertCurrent(leases);
         open(leases, "Leases");
-        assertShows(leases, "ann holds the lock report");
+        assertShows(leases, "lock/report");
     }
 
     private void aHangingNodeIsNoticed() throws IOException, InterruptedException {
@@ -118,7 +119,7 @@ final class ConsoleOutageBrowserTest {
                 .close());
 
         assertStale(leases, "No quorum");
-        assertShows(leases, "ann holds the lock report");
+        assertShows(leases, "lock/report");
         assertStale(keys, "writes to the store fail");
         assertThat(banner(overview)).containsText("No quorum");
         assertShows(overview, "1 of 3 voters up, 2 needed");
@@ -143,8 +144,13 @@ final class ConsoleOutageBrowserTest {
 
     private void pagesOpenedDuringTheOutageLoadAfterIt() {
         overview.evaluate("window.isSameDocument = true");
+        List<String> requests = new ArrayList<>();
+        overview.onRequest(request -> requests.add(request.url()));
         open(overview, "Hooks");
         assertShows(overview, "No connection");
+        // Some browsers would remember the failed import, although this one may not.
+        assertEquals(
+                List.of(), requests.stream().filter(url -> url.endsWith(".js")).toList());
 
         start(ours);
         start(leader);
