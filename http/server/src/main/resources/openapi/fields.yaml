@@ -1156,12 +1156,16 @@ schemas:
   UsersDeleted:
     revision: The revision after the deletion
     consequences: One sentence for each exemption, approval or review that ended, and for each roll-out that was paused
+    warnings: The processes and leases that outlast the deleted users, and how to end them
+  TokensRevoked:
+    revision: The revision after the revocation
+    warnings: What else of the tokens' user still works, and how to end it
   RoleStored:
     revision: The revision of the change
     warnings: Explanations of permissions that probably do not grant what was intended
   UserStored:
     revision: The revision of the change
-    warnings: Explanations of why the change probably does not have the intended effect
+    warnings: Why the change probably does not have the intended effect; after the withdrawal of a password, claims or all roles, what still works and how to end it
   AtRevision:
     revision: In a response, the revision of the change; in a compaction request, the oldest revision to keep
   Role:

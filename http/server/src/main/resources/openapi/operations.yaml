@@ -426,9 +426,9 @@ access:
   GET /v1/access/tokens:
     {id: listTokens, does: List the tokens, query: [read], 200: TokenList}
   DELETE /v1/access/tokens/<id>:
-    {id: endToken, does: Revoke a token, needs: "Revoking another user's token needs `manage access`.", ask: /v1/access/tokens/1, query: [timeout], 204: none}
+    {id: endToken, does: Revoke a token, needs: "Revoking another user's token needs `manage access`.", ask: /v1/access/tokens/1, query: [timeout], headers: [Prefer], 200: TokensRevoked, 204: none}
   DELETE /v1/access/tokens:
-    {id: endTokensOfUser, does: Revoke all tokens of a user, needs: "Revoking another user's tokens needs `manage access` on that user.", ask: "/v1/access/tokens?user=orders", query: [user, except, timeout], answer headers: [Parley-Deleted], 204: none}
+    {id: endTokensOfUser, does: Revoke all tokens of a user, needs: "Revoking another user's tokens needs `manage access` on that user.", ask: "/v1/access/tokens?user=orders", query: [user, except, timeout], headers: [Prefer], answer headers: [Parley-Deleted], 200: TokensRevoked, 204: none}
   GET /v1/access/sign-in:
     {id: listSignInIssuers, does: List the issuers with which people can sign in, 200: SignInIssuerList}
   POST /v1/access/sign-in/<name>:

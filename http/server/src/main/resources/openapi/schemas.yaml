@@ -116,7 +116,7 @@ headers:
   Parley-Uses: The dotted name below which the program reads its values, percent-encoded
   Parley-Snapshot: With revision, the ETag of the poll whose values are read again in another form
   Parley-Fence: Apply the write only while this lock is held with this token, such as printer:7
-  Prefer: "With If-None-Match, wait for a change: wait=30 (seconds, up to 300). For a lock, respond-async asks for a 202 after that wait. When deleting a user or an issuer, return=representation asks for a 200 with the consequences"
+  Prefer: "With If-None-Match, wait for a change: wait=30 (seconds, up to 300). For a lock, respond-async asks for a 202 after that wait. When deleting a user, an issuer or tokens, return=representation asks for a 200 that says what ended and what still works"
   X-Config-Token: A token as Spring Cloud Config clients send it
 
 # Those in parentheses may be missing.
@@ -390,7 +390,8 @@ schemas:
   Restored: {restored: integer, deleted: integer, first_revision: integer, last_revision: integer, (split): integer}
   Compacted: {compacted_revision: integer}
   AtRevision: {revision: integer}
-  UsersDeleted: {revision: integer, consequences: [text]}
+  UsersDeleted: {revision: integer, consequences: [text], (warnings): [text]}
+  TokensRevoked: {revision: integer, (warnings): [text]}
   RoleStored: {revision: integer, (warnings): [text]}
   UserStored: {revision: integer, (warnings): [text]}
   Role: {name: text, permissions: [text], revision: integer}

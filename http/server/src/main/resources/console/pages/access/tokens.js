@@ -59,7 +59,8 @@ async function revoke(token) {
     title: `Revoke this token of ${token.user}?`,
     text: `Requests with the token ${token.name} are refused from now on. ${isInUseHere(token) ? 'You are signed in with this token, and will have to sign in again.' : 'This cannot be undone.'}`,
     action: 'Revoke',
-    act: () => write('DELETE', at('/v1/access/tokens', token.name)),
+    act: () => write('DELETE', at('/v1/access/tokens', token.name), { headers: { Prefer: 'return=representation' } }),
   });
   if (done) toast(`Revoked the token ${token.name}`);
+  done?.warnings?.forEach((warning) => toast(warning, 'bad'));
 }

@@ -66,10 +66,10 @@ async function edit(user) {
 async function remove({ name, revision }) {
   const done = await confirm({
     title: `Delete the user ${name}?`,
-    text: 'All tokens of this user are revoked. The user’s hooks and processes stop working until somebody takes them over.',
+    text: 'All tokens of this user are revoked. The user’s hooks and processes lose their permissions until somebody takes them over, but the processes keep running.',
     action: 'Delete',
     act: () => writeVersion('DELETE', at('/v1/access/users', name), { what: `The user ${name}`, revision, headers: { Prefer: 'return=representation' } }),
   });
   if (done) toast(`Deleted the user ${name}`);
-  done?.consequences?.forEach((sentence) => toast(sentence, 'bad'));
+  [...done?.consequences ?? [], ...done?.warnings ?? []].forEach((sentence) => toast(sentence, 'bad'));
 }

@@ -12,6 +12,7 @@ import dev.parley.http.api.access.AccessControl;
 import dev.parley.http.api.access.AccessResource;
 import dev.parley.http.api.access.HoldingsResource;
 import dev.parley.http.api.access.IssuerResource;
+import dev.parley.http.api.access.RemainingAccess;
 import dev.parley.http.api.access.TicketResource;
 import dev.parley.http.api.access.TokenResource;
 import dev.parley.http.api.cluster.AuditResource;
@@ -180,6 +181,8 @@ public final class Routes implements Protocol {
         var memberResource = new MemberResource(node.facts(), members, board, nanos);
         var scrub = new ScrubResource(node.checkpoints());
         var load = new LoadResource(config.node(), meters, node.facts());
+        var remaining = new RemainingAccess(
+                node.environment().epochMillis(), config.admission().commonNameAsUser());
         var audit = new AuditResource(access.auditLog());
         var secrets = new SecretHealth(replica, config.sealingKeys(), nanos);
         var checkup = new NodeCheckup(config, members, access.auditLog(), secrets, node.environment(), stopping);
@@ -240,15 +243,15 @@ public final class Routes implements Protocol {
                         node.internal().secret()),
                 new ProcessResource(node.processes(), processWait),
                 new LibraryJobResource(),
-                new AccessResource(access),
                 new HoldingsResource(gossip.groups(), node.environment().epochMillis()),
-                new TokenResource(config.cluster(), node.environment()),
+                new AccessResource(access, remaining),
+                new TokenResource(config.cluster(), node.environment(), remaining),
                 new TicketResource(access),
                 new SignInResource(access.issuers(), node.environment(), node.internal()),
                 new SessionResource(config.cluster(), replica, access, node.environment(), node.internal()),
                 // Before issuers and hooks, because :reseal follows their names.
                 new CredentialResealResource(sealer),
-                new IssuerResource(access.issuers(), sealer),
+                new IssuerResource(access.issuers(), sealer, remaining),
                 audit,
                 new HookTestResource(node.hooks(), config.node(), node.environment()),
                 new HookResource(config.hookHosts(), node.egress(), sealer),

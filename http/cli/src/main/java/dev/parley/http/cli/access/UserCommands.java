@@ -33,6 +33,9 @@ import picocli.CommandLine.ParseResult;
 public final class UserCommands {
     private static final String SECRET_HEADER = "Parley-Cluster-Secret";
 
+    /** Asks a deletion to say what ended and what still works. */
+    private static final Map<String, String> WITH_BODY = Map.of("Prefer", "return=representation");
+
     private UserCommands() {}
 
     public static CommandLine role() {
@@ -176,12 +179,14 @@ public final class UserCommands {
         @Override
         public void run() {
             String url = "/v1/access/" + what + "/" + Percent.encodeName(name);
-            NodeAnswer answer = ask("DELETE", url, new byte[0], Map.of("Prefer", "return=representation"));
-            JsonNode consequences = SharedJson.read(answer.body()).path("consequences");
+            JsonNode body =
+                    SharedJson.read(ask("DELETE", url, new byte[0], WITH_BODY).body());
+            JsonNode consequences = body.path("consequences");
             ObjectNode result = Endpoint.JSON.createObjectNode().put("removed", name);
             if (!consequences.isEmpty()) {
                 result.set("consequences", consequences);
             }
+            body.path("warnings").forEach(warning -> warn(result, warning.asText()));
             print(result, "removed " + name);
             consequences.forEach(sentence -> note(sentence.asText()));
         }
@@ -262,21 +267,32 @@ public final class UserCommands {
                 throw usageError("specify either a token's id or --user");
             }
             if (hasArgument(0)) {
-                delete("/v1/access/tokens/" + Percent.encodeName(id));
-                tell("removed", id, "removed " + id);
+                ObjectNode result = Endpoint.JSON.createObjectNode().put("removed", id);
+                revoke("/v1/access/tokens/" + Percent.encodeName(id), result);
+                print(result, "removed " + id);
                 return;
             }
             if (hasOption("--except") && except.isEmpty()) {
                 throw usageError("--except must not be empty; omit it to revoke every token");
             }
-            long count = delete("/v1/access/tokens?user=" + Percent.encode(user)
-                            + (except.isEmpty() ? "" : "&except=" + Percent.encode(except)))
+            ObjectNode result =
+                    Endpoint.JSON.createObjectNode().put("user", user).put("revoked", 0);
+            long count = revoke(
+                            "/v1/access/tokens?user=" + Percent.encode(user)
+                                    + (except.isEmpty() ? "" : "&except=" + Percent.encode(except)),
+                            result)
                     .headers()
                     .firstValueAsLong("Parley-Deleted")
                     .orElse(0);
             print(
-                    Endpoint.JSON.createObjectNode().put("user", user).put("revoked", count),
+                    result.put("revoked", count),
                     "revoked " + count + (count == 1 ? " token of " : " tokens of ") + user);
+        }
+
+        private NodeAnswer revoke(String url, ObjectNode result) {
+            NodeAnswer answer = ask("DELETE", url, new byte[0], WITH_BODY);
+            SharedJson.read(answer.body()).path("warnings").forEach(warning -> warn(result, warning.asText()));
+            return answer;
         }
     }
 

@@ -199,7 +199,9 @@ final class PipelineCommandsTest {
             String kept = AccessFile.idOf(AccessFile.headers(directory.resolve("dev")));
             node.run("lead", "token remove --user dev").assertFails(ExitCode.FAILED, "403");
             node.run("admin", "token remove --user dev --except typo").assertFails(ExitCode.FAILED, "no token typo");
-            assertEquals("revoked 1 token of dev", node.output("dev", "token remove --user dev --except " + kept));
+            CommandRun allButOne = node.run("dev", "token remove --user dev --except " + kept);
+            assertEquals("revoked 1 token of dev", allButOne.output().strip());
+            assertTrue(allButOne.errors().contains("warning: dev still has 1 valid token"), allButOne::errors);
             assertEquals("revoked 1 token of dev", node.output("admin", "token remove --user dev"));
         }
     }

@@ -1,7 +1,7 @@
 package dev.parley.http.api.access;
 
 import dev.parley.http.api.answer.AccessAnswers;
-import dev.parley.http.api.answer.Outcomes;
+import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.WriteHeaders;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
@@ -15,7 +15,6 @@ import dev.parley.http.message.Conditions;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Numbers;
-import dev.parley.http.message.Preferences;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.store.access.AccessKind;
@@ -61,8 +60,10 @@ public final class AccessResource implements Resource {
             List.of(Need.of(RouteRights.adminVerb(request), AccessKind.ACCESS, ResourceNames.ofPath(name))));
 
     private final AccessControl access;
+    private final RemainingAccess remaining;
 
-    public AccessResource(AccessControl access) {
+    public AccessResource(AccessControl access, RemainingAccess remaining) {
+        this.remaining = remaining;
         this.access = access;
     }
 
@@ -103,32 +104,27 @@ public final class AccessResource implements Resource {
                 .write(request.replica(), Conditions.of(request).before(command), request, Bytes.EMPTY, timeout);
     }
 
-    private static Answer deleteUser(ApiRequest request, String name) {
-        return deleteWithUsers(request, new AccessCommand.DeleteUser(name), Family.USER.keyOf(name));
+    private Answer deleteUser(ApiRequest request, String name) {
+        return deleteWithUsers(request, new AccessCommand.DeleteUser(name), Family.USER.keyOf(name), remaining);
     }
 
-    /** Deletes a user, or an issuer with its people. A client that prefers a body learns what ended with them. */
-    static Answer deleteWithUsers(ApiRequest request, AccessCommand command, Key deleted) {
-        Answer answer = delete(request, command);
-        Optional<StateView> newest =
-                Preferences.wantsRepresentation(request) ? request.replica().view() : Optional.empty();
-        if (newest.isEmpty()) {
-            return answer;
-        }
-        long revision = answer.header(Answer.REVISION).flatMap(Numbers::parse).orElseThrow();
-        try (StateView view = newest.get()) {
-            List<String> consequences = DeletionConsequences.of(request.caller(), view, deleted, revision);
-            Answer described = Answer.json(200, revisionWith(revision, "consequences", consequences));
-            answer.header(Outcomes.REPLAY).ifPresent(replay -> described.header(Outcomes.REPLAY, replay));
-            return described.revision(revision);
-        }
-    }
-
-    private static JsonWriter revisionWith(long revision, String field, List<String> sentences) {
-        JsonWriter json = new JsonWriter(256).object().name("revision").number(revision);
-        json.name(field).array();
-        sentences.forEach(json::text);
-        return json.endArray().end();
+    /** Deletes a user, or an issuer with its people. A client that prefers a body learns what ended with them, and what did not. */
+    static Answer deleteWithUsers(ApiRequest request, AccessCommand command, Key deleted, RemainingAccess remaining) {
+        Caller caller = request.caller();
+        Answer answer = WithdrawalAnswers.described(request, delete(request, command), (json, view, revision) -> {
+            Optional<DeletionConsequences> deletion = DeletionConsequences.of(caller, view, deleted, revision);
+            WithdrawalAnswers.writeSentences(
+                    json,
+                    "consequences",
+                    deletion.map(DeletionConsequences::sentences).orElse(List.of()));
+            deletion.ifPresent(known -> WithdrawalAnswers.writeWarnings(
+                    json, remaining.afterDeleting(caller, view, revision, known.users())));
+        });
+        // As for every response with a body about one user or issuer.
+        return answer.status() == 200
+                ? answer.etag(
+                        answer.header(Answer.REVISION).flatMap(Numbers::parse).orElseThrow())
+                : answer;
     }
 
     static Answer write(ApiRequest request, Function<JsonObject, AccessCommand> read) {
@@ -314,7 +310,10 @@ public final class AccessResource implements Resource {
                     .<AccessCommand>map(binding -> new AccessCommand.PutBoundUser(name, roles, hash, binding))
                     .orElseGet(() -> new AccessCommand.PutUser(name, roles, hash));
         });
-        return withWarnings(stored, UserWarnings.of(name, setsRoles.get(), request.replica()));
+        List<String> warnings = new ArrayList<>(UserWarnings.of(name, setsRoles.get(), request.replica()));
+        WithdrawalAnswers.afterWrite(request, view -> remaining.afterChange(request.caller(), view, stored.tag(), name))
+                .ifPresent(warnings::addAll);
+        return withWarnings(stored, warnings);
     }
 
     private Answer putRole(Context ctx) {
@@ -342,10 +341,11 @@ public final class AccessResource implements Resource {
     }
 
     private static Answer withWarnings(Answer stored, List<String> warnings) {
-        return warnings.isEmpty()
-                ? stored
-                : stored.body(
-                        Answer.JSON,
-                        revisionWith(stored.tag(), "warnings", warnings).toBytes());
+        if (warnings.isEmpty()) {
+            return stored;
+        }
+        JsonWriter json = new JsonWriter(256).object().name("revision").number(stored.tag());
+        WithdrawalAnswers.writeWarnings(json, warnings);
+        return stored.body(Answer.JSON, json.end().toBytes());
     }
 }

@@ -18,6 +18,7 @@ import dev.parley.store.view.Reviews;
 import dev.parley.store.view.Rollout;
 import dev.parley.store.view.Rollouts;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,19 +46,24 @@ final class DeletionConsequences {
     /**
      * @param deleted the key of the user or the issuer that the command deleted
      * @param after the revision after the command
+     * @return empty if the state before the command is no longer known
      */
-    static List<String> of(Caller caller, MapView view, Key deleted, long after) {
+    static Optional<DeletionConsequences> of(Caller caller, MapView view, Key deleted, long after) {
         long before = view.at(Keyspace.ACCESS, deleted, after)
                         .map(Version::modRevision)
                         .orElse(0L)
                 - 1;
         return before < ClusterState.compactionRevision(view)
                         || ClusterState.formatLevel(view) < EntryCodec.LEVEL_OF_PLANS
-                ? List.of()
-                : new DeletionConsequences(caller, view, before, after).sentences();
+                ? Optional.empty()
+                : Optional.of(new DeletionConsequences(caller, view, before, after));
     }
 
-    private List<String> sentences() {
+    Set<String> users() {
+        return users;
+    }
+
+    List<String> sentences() {
         return Stream.of(
                         References.exempting(view, before, users).stream().map(this::endedExemption),
                         References.reviewsOf(view, before, users).stream()

@@ -26,8 +26,10 @@ import java.util.Optional;
 public final class IssuerResource implements Resource {
     private final Issuers issuers;
     private final CredentialSealer sealer;
+    private final RemainingAccess remaining;
 
-    public IssuerResource(Issuers issuers, CredentialSealer sealer) {
+    public IssuerResource(Issuers issuers, CredentialSealer sealer, RemainingAccess remaining) {
+        this.remaining = remaining;
         this.issuers = issuers;
         this.sealer = sealer;
     }
@@ -45,7 +47,8 @@ public final class IssuerResource implements Resource {
                                 ctx -> AccessResource.deleteWithUsers(
                                         ApiRequest.of(ctx),
                                         new IssuerCommand.DeleteIssuer(name(ctx)),
-                                        Access.Family.ISSUER.keyOf(name(ctx)))));
+                                        Access.Family.ISSUER.keyOf(name(ctx)),
+                                        remaining)));
     }
 
     private static String name(Context ctx) {

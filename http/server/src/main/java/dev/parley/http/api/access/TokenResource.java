@@ -40,8 +40,10 @@ public final class TokenResource implements Resource {
 
     private final String cluster;
     private final Environment environment;
+    private final RemainingAccess remaining;
 
-    public TokenResource(String cluster, Environment environment) {
+    public TokenResource(String cluster, Environment environment, RemainingAccess remaining) {
+        this.remaining = remaining;
         this.cluster = cluster;
         this.environment = environment;
     }
@@ -136,7 +138,11 @@ public final class TokenResource implements Resource {
         ApiRequest request = ApiRequest.of(ctx);
         Duration timeout = request.onlyTimeout();
         var command = new AccessCommand.DeleteToken(ResourceNames.ofPath(ctx.pathParam("id")));
-        return WriteHeaders.of(request).write(request.replica(), command, request, Bytes.EMPTY, timeout);
+        return WithdrawalAnswers.described(
+                request,
+                WriteHeaders.of(request).write(request.replica(), command, request, Bytes.EMPTY, timeout),
+                (json, view, revision) -> WithdrawalAnswers.writeWarnings(
+                        json, remaining.afterRevokingToken(request.caller(), view, revision, command.id())));
     }
 
     private Answer deleteAll(Context ctx) {
@@ -153,7 +159,11 @@ public final class TokenResource implements Resource {
                 .describe("revoke the tokens of " + user
                         + except.map(id -> " except " + id).orElse(""));
         var command = new AccessCommand.DeleteTokens(user, except.orElse(""));
-        return WriteHeaders.of(request).write(request.replica(), command, request, Bytes.EMPTY, params.timeout());
+        return WithdrawalAnswers.described(
+                request,
+                WriteHeaders.of(request).write(request.replica(), command, request, Bytes.EMPTY, params.timeout()),
+                (json, view, revision) -> WithdrawalAnswers.writeWarnings(
+                        json, remaining.afterRevokingTokens(request.caller(), view, revision, user)));
     }
 
     /** @param user whom the token is for */
