@@ -182,7 +182,7 @@ public enum CountedLimit {
         return max;
     }
 
-    /** A user who holds this many cannot use the reserve; 0 if the limit has no reserve. */
+    /** A user who holds this many cannot use the reserve; 0 if the limit has no reserve, or one {@linkplain Reserve#within within} it. */
     public int share() {
         return share;
     }

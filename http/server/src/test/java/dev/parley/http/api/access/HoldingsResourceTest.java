@@ -5,11 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.sun.net.httpserver.HttpServer;
 import dev.parley.http.server.HttpReply;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.LeaseCommand;
+import dev.parley.store.command.MemberCommand;
 import dev.parley.store.command.Submission;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -154,5 +162,35 @@ final class HoldingsResourceTest {
         assertFalse(enforced.send("GET /metrics", enforced.root()).body().contains("bob"));
         assertEquals(403, enforced.send("GET /v1/leases?owner=bob", monitor).status());
         assertEquals(403, enforced.send("GET " + HOLDINGS, monitor).status());
+    }
+
+    @Test
+    void theLoadOfAnotherNodeNamesNoMoreUsersThanThatOfThisNode() throws IOException {
+        String usage = """
+                [{"limit":"leases","scope":"cluster","used":1,"max":1,"remedy":"","holders":[{"user":"bob","used":1}]}]""";
+        byte[] load = """
+                {"node":"n2","table_bytes":1,"until":"2026-03-01T12:00:00Z","interval_seconds":60,"requests":[],
+                 "latency_micros":[],"revisions":[],"log_bytes":[],"heap_bytes":[],"limits":%s,"evicting_limits":%s}""".formatted(usage, usage).getBytes(StandardCharsets.UTF_8);
+        String monitor = enforced.user("monitor", "read cluster");
+        HttpServer other = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        other.createContext("/v1/load", exchange -> {
+            exchange.getResponseHeaders().add("Content-Type", "application/json");
+            exchange.sendResponseHeaders(200, load.length);
+            exchange.getResponseBody().write(load);
+            exchange.close();
+        });
+        other.start();
+        try {
+            String url = "http://127.0.0.1:" + other.getAddress().getPort();
+            var member = new MemberCommand.RegisterMember("n2", new UUID(2, 2), url, EntryCodec.FORMAT_LEVEL);
+            enforced.server().node().replica().submit(Submission.of(member), Duration.ofMinutes(1));
+
+            assertEquals(
+                    List.of("bob", "bob"),
+                    enforced.done("GET /v1/members/n2/load").findValuesAsText("user"));
+            assertEquals(List.of(), done("GET /v1/members/n2/load", monitor).findValuesAsText("user"));
+        } finally {
+            other.stop(0);
+        }
     }
 }
