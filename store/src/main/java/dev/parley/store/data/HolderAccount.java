@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * How much each user holds of one limit that a node keeps in memory. The account has an entry only while a user holds something, so the
@@ -48,8 +47,13 @@ public final class HolderAccount {
 
     /** Returns an idempotent action that gives back an amount which has been counted. */
     public Runnable release(String user, long amount) {
-        var unreleased = new AtomicLong(amount);
-        return () -> add(user, -unreleased.getAndSet(0));
+        long[] unreleased = {amount};
+        return () -> {
+            synchronized (this) {
+                add(user, -unreleased[0]);
+                unreleased[0] = 0;
+            }
+        };
     }
 
     public synchronized long of(String user) {

@@ -47,7 +47,7 @@ final class LeaseAdmissionTest {
     /** Asks for leases until the first refusal, before any of them is granted. Returns how many were admitted. */
     private int leakAtOnce(String user) {
         int count = 0;
-        while (ask(user).isEmpty()) {
+        while (count <= 3_000 && ask(user).isEmpty()) {
             count++;
         }
         exist(user, count);
