@@ -6,6 +6,15 @@
  *
  * <p><b>Deleting a room or a channel</b> goes through {@code Deletions}, which rejects the deleted messages until every
  * member has confirmed that it no longer has them.
+ *
+ * <p><b>Each node sends gossip only on connections that it opened itself.</b> Two nodes that connect to each other at
+ * the same time do not collide, and an answered probe (a ping between nodes) shows that both directions work.
+ *
+ * <p><b>A node closes its connection to a peer that has stopped answering probes.</b> TCP can take minutes to detect a
+ * dead peer, and the data in TCP's buffers would arrive long after it mattered.
+ *
+ * <p>When nodes send messages to each other, the channels {@code control}, {@code config}, {@code events} and
+ * {@code telemetry} go first, in that order.
  */
 @NullMarked
 package dev.parley.coordination.gossip;

@@ -7,6 +7,11 @@
  * {@code HealthQueryLoop}, {@code StageJudge} picks canaries and decides whether a stage may end. {@code InstanceRead}
  * turns a poll into a report. The package {@code canary} explains these rules and their terms, and
  * {@code FleetModelTest} runs them on random fleets. See also {@code docs/reference/rollouts.md}.
+ *
+ * <p><b>An instance reports which variables it overrides, and the node decides whether they hide a roll-out's value
+ * from it.</b> The instance could instead report the verdict "hidden" itself. However, it would need the stable values
+ * for a comparison, it could not tell two roll-outs apart, and its report would come too late to name an untried target
+ * before the roll-out starts.
  */
 @NullMarked
 package dev.parley.store.rollout;

@@ -10,6 +10,11 @@
  *
  * <p>Every {@code ChangeTurn} is limited in time, so a slow check or a dead node delays other changes only briefly. A change that exceeds its
  * turn goes on, and gets a longer turn if it is overtaken. A proposal that needs an absent voter gives up its turn.
+ *
+ * <p><b>The queue of changes is only advisory.</b> The commit refuses a change whose check is outdated, so correctness
+ * needs no lock, and a dead node cannot block the configuration. The queue only prevents wasted attempts and
+ * starvation. Nodes reserve places in the log instead of forwarding changes to one node, because the receiving node's
+ * validators and vote are part of the API.
  */
 @NullMarked
 package dev.parley.coordination.config.queue;

@@ -13,6 +13,13 @@
  * <p><b>Damaged tables</b> are replaced by {@code TableRepair}, which gets the unreadable messages from the peers.
  *
  * <p><b>A reader</b> resumes from a {@code ReadPosition}. {@code CatchUp} holds the stored messages that the reader lacks.
+ *
+ * <p><b>Wrong clocks.</b> If a node's clock is behind the majority's, the node takes a message's {@code at} from
+ * theirs. A message from a clock that was ahead can delay the expiry of later messages, but not while its {@code at}
+ * lies more than a day in the future.
+ *
+ * <p><b>Purges.</b> If a purge fails, the chat goes on, and the node logs a warning and tries again, after a minute at
+ * first and at least every hour.
  */
 @NullMarked
 package dev.parley.coordination.gossip.chat;

@@ -22,6 +22,15 @@
  * {@code SnapshotLayers} reads a service in one scan, {@code UnmergedDocuments} checks simple layers without merging
  * them, and {@code ComparedLayers} merges only the entries that can influence the effect. Each falls back to the plain
  * way where it does not apply, and has a random test that compares the two.
+ *
+ * <p><b>The {@code ETag} of a read of many configuration entries is a digest, not a revision.</b> The highest revision
+ * among the entries does not increase when an entry is deleted. Also, during a roll-out, different instances see
+ * different values at the same revision.
+ *
+ * <p><b>The schema of a service is an ordinary entry, and only the proposing node evaluates it.</b> As an entry, the
+ * schema changes in one release with its values, and has a history, rollbacks and roll-outs. The result depends only on
+ * the replicated state, so voters would just repeat the work, and their reasons would show other services' keys to
+ * everybody who can see votes.
  */
 @NullMarked
 package dev.parley.http.api.config;
