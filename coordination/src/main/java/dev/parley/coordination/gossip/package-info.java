@@ -12,9 +12,6 @@
  *
  * <p><b>A node closes its connection to a peer that has stopped answering probes.</b> TCP can take minutes to detect a
  * dead peer, and the data in TCP's buffers would arrive long after it mattered.
- *
- * <p>When nodes send messages to each other, the channels {@code control}, {@code config}, {@code events} and
- * {@code telemetry} go first, in that order.
  */
 @NullMarked
 package dev.parley.coordination.gossip;
