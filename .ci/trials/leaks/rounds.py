@@ -35,7 +35,8 @@ class Node:
 
     def leftovers(self) -> list[str]:
         with closing(Client(self.port, TOKEN)) as client:
-            limits = [each for each in client.call("GET", "load")["limits"] if each["limit"] not in ("descriptors", "connection-bytes", "body-bytes", "used-tickets")]
+            fluctuating = ("descriptors", "connection-bytes", "body-bytes", "used-tickets")
+            limits = [each for each in client.call("GET", "load")["limits"] if each["limit"] not in fluctuating]
         items = [f"{each['used']} {each['limit']}" for each in limits if each["used"] > PERMANENT.get(each["limit"], 0)]
         return items + [f"the output of {path.name}" for path in self.data.glob("processes/*")][:1]
 
