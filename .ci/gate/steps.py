@@ -1,4 +1,4 @@
-"""The table of the gate's steps. docs/contributing.md says what each step checks."""
+"""The table of the gate's steps. docs/contributing.md and .ci/README.md say what each step checks."""
 
 from plan import Step, When
 
