@@ -994,7 +994,7 @@ schemas:
     remedy: How to make room
     when_full: refuses; evicts, if an older item is lost; or rotates, for a history that every cluster fills in time
     release: The kind of a user's holdings whose release makes room
-    holders: The three users who hold the most, largest first, as far as the caller may read those users
+    holders: The three users who hold the most, largest first, as far as the caller may read those users. Of reports, only those of the last hour count
   HoldingList:
     user: The name of the user
     exists: Whether a user of this name exists now

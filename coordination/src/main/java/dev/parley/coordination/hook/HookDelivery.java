@@ -216,17 +216,18 @@ public final class HookDelivery implements AutoCloseable {
         }
     }
 
-    /** A lost result is not sent again, because the next attempt replaces it. Its count of missed events goes with the next one. */
+    /** A lost result is not sent again, because the next attempt replaces it. */
     private void recordResult(RetryQueue line, Hook hook, Event event, String error) {
-        int missed = formatLevel >= EntryCodec.LEVEL_OF_SHARES ? line.takeMissed() : 0;
+        int missed = formatLevel >= EntryCodec.LEVEL_OF_SHARES ? line.missed() : 0;
         var command = new RecordHookResult(
-                hook.id(), hook.revision(), event.name(), Texts.shortened(error, ERROR_CHARS_MAX), missed);
+                hook.id(),
+                hook.revision(),
+                event.name(),
+                Texts.shortened(error, ERROR_CHARS_MAX),
+                missed,
+                missed == 0 ? 0 : line.countedSinceNanos());
         if (formatLevel >= command.sinceLevel()) {
-            parts.replica().submit(Submission.of(command), TOLD_WITHIN, result -> {
-                if (!(result instanceof Replica.Result.Decided)) {
-                    line.returnMissed(missed);
-                }
-            });
+            parts.replica().submit(Submission.of(command), TOLD_WITHIN, result -> {});
         }
     }
 

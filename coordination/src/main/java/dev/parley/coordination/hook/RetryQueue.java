@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * What one hook is told of one scope, one event after the other: an event is told again until it was taken, and only then the
@@ -28,8 +27,10 @@ final class RetryQueue {
     /** The events of this node that left its list before their turn came. The state machine keeps those of the cluster. */
     private final Deque<Waiting> backlog = new ArrayDeque<>();
 
-    /** How many events of this node were dropped and not yet reported. Any thread. */
-    private final AtomicInteger missed = new AtomicInteger();
+    /** How many events of this node were dropped since {@link #countedSinceNanos}. */
+    private int missed;
+
+    private long countedSinceNanos;
 
     private Hook hook;
     private long position;
@@ -48,6 +49,7 @@ final class RetryQueue {
         this.scope = scope;
         this.position = position;
         this.notBeforeNanos = nowNanos;
+        this.countedSinceNanos = nowNanos;
     }
 
     Hook hook() {
@@ -83,6 +85,8 @@ final class RetryQueue {
             waiting =
                     waiting.filter(next -> keepsScope && now.wants(next.event().name()));
             backlog.removeIf(kept -> !now.wants(kept.event().name()));
+            missed = 0;
+            countedSinceNanos = nowNanos;
             failures = 0;
             showsOutage = false;
             notBeforeNanos = nowNanos;
@@ -104,7 +108,7 @@ final class RetryQueue {
         int room = keepsBacklog ? BACKLOG_MAX : waiting.isEmpty() ? 1 : 0;
         if (backlog.size() > room) {
             backlog.removeFirst();
-            missed.incrementAndGet();
+            missed = Math.clamp(missed + 1L, 0, Integer.MAX_VALUE);
         }
     }
 
@@ -114,13 +118,14 @@ final class RetryQueue {
         return waiting.isPresent();
     }
 
-    int takeMissed() {
-        return missed.getAndSet(0);
+    /** How many events of this node were dropped since the hook last changed. */
+    int missed() {
+        return missed;
     }
 
-    /** Takes back a count that did not reach the log. Any thread. */
-    void returnMissed(int events) {
-        missed.addAndGet(events);
+    /** Tells the present count of {@link #missed} from earlier ones. */
+    long countedSinceNanos() {
+        return countedSinceNanos;
     }
 
     /** There is nothing for it up to here. */

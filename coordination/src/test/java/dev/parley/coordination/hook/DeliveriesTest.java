@@ -68,9 +68,9 @@ final class DeliveriesTest {
         IntStream.rangeClosed(1, 3).forEach(i -> line.unlisted(new RetryQueue.Waiting(event(i), i), false));
 
         assertTrue(line.offerFromBacklog());
-        assertEquals(2, line.takeMissed());
+        assertEquals(2, line.missed());
         line.unlisted(new RetryQueue.Waiting(event(4), 4), false);
-        assertEquals(1, line.takeMissed());
+        assertEquals(3, line.missed());
     }
 
     @Test

@@ -10,7 +10,9 @@ import dev.parley.store.data.Tagged;
  *
  * @param revision of the hook that was called; the result is discarded if the hook has changed since
  * @param error empty if the receiver accepted the event
- * @param missed how many of its own events the node has dropped for the hook since its last such command
+ * @param missed how many of its own events the node has dropped for the hook in total, so that a lost result loses no count, and a
+ *     result whose fate is unknown doubles none
+ * @param series changes whenever the node starts that total anew, for example after a restart
  */
 @StoredAs(153)
 public record RecordHookResult(
@@ -18,7 +20,8 @@ public record RecordHookResult(
         long revision,
         String event,
         String error,
-        @Tagged(tag = 1, level = EntryCodec.LEVEL_OF_SHARES) int missed)
+        @Tagged(tag = 1, level = EntryCodec.LEVEL_OF_SHARES) int missed,
+        @Tagged(tag = 2, level = EntryCodec.LEVEL_OF_SHARES) long series)
         implements Command.SystemCommand {
     public RecordHookResult {
         Bounds.name(id);
@@ -29,7 +32,7 @@ public record RecordHookResult(
     }
 
     public RecordHookResult(String id, long revision, String event, String error) {
-        this(id, revision, event, error, 0);
+        this(id, revision, event, error, 0, 0);
     }
 
     @Override

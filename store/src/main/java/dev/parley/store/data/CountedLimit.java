@@ -50,7 +50,7 @@ public enum CountedLimit {
             WhenFull.EVICTS,
             Limits.CONFIG_ACKS_MAX,
             0,
-            "give instances names that stay the same across restarts"),
+            "give instances names that stay the same across restarts; the warning ends an hour later"),
     HOOK_BACKLOG(
             Scope.CLUSTER,
             Unit.ITEMS,

@@ -61,6 +61,7 @@ import java.util.HexFormat;
  *   config-ack/ revision key    the report without a holder made at this revision; no content
  *   rollouts                    8 count of roll-outs remembered
  *   rollouts-under-way          8 each: those that have not ended, oldest first
+ *   rollout-author/ id          who started a listed roll-out, see {@link dev.parley.store.view.RolloutAuthors}
  *   rollout-tally/ id           what its clients said, see {@link Rollouts.Tally}
  *   rollout-reader/ id client   a client that was shown the new value, see {@link Rollouts.Reader}
  *   rollout-unread/ id          8 the last stage after which the roll-out paused because no client vouched for it
@@ -177,6 +178,7 @@ public final class SystemKeys {
     public static final Bytes QUOTAS = Bytes.utf8("quotas");
 
     public static final Bytes ROLLOUT_COUNT = Bytes.utf8("rollouts");
+    public static final Bytes ROLLOUT_AUTHORS = Bytes.utf8("rollout-author/");
     public static final Bytes ROLLOUTS_UNDER_WAY = Bytes.utf8("rollouts-under-way");
 
     public static final Bytes CONFIG_ARCHIVE = Bytes.utf8("config-archive");
@@ -349,6 +351,10 @@ public final class SystemKeys {
 
     public static Bytes configSurplus(long sequence) {
         return numbered(CONFIG_SURPLUS, sequence);
+    }
+
+    public static Bytes rolloutAuthor(long id) {
+        return numbered(ROLLOUT_AUTHORS, id);
     }
 
     public static Bytes rolloutUnread(long id) {

@@ -1,6 +1,7 @@
 package dev.parley.store.state;
 
 import dev.parley.store.access.AccessKind;
+import dev.parley.store.command.RecordHookResult;
 import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.HolderAccount;
 import dev.parley.store.data.Limits;
@@ -146,8 +147,9 @@ final class HookBacklogs {
         line.removeIf(entry -> entry.sequence() <= sequence);
     }
 
-    void missedNodeEvents(String id, long events) {
-        line(id).count(missed -> missed.plusNodeEvents(events, run.atMillis()));
+    void missedNodeEvents(RecordHookResult result) {
+        var total = new Missed.NodeTotal(run.node(), result.series(), result.missed());
+        line(result.id()).count(missed -> missed.with(total, run.atMillis()));
     }
 
     /** Forgets the losses of a hook that is saved or deleted, and the events that it no longer wants. */

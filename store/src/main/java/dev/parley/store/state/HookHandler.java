@@ -128,7 +128,7 @@ final class HookHandler {
         var result = new Hooks.LastResult(run.atMillis(), run.node(), command.event(), command.error());
         run.map().putCell(SystemKeys.hookResult(command.id()), result.encode());
         if (command.missed() > 0) {
-            run.hookBacklogs().ifPresent(backlogs -> backlogs.missedNodeEvents(command.id(), command.missed()));
+            run.hookBacklogs().ifPresent(backlogs -> backlogs.missedNodeEvents(command));
         }
         return new Outcome.Acknowledged();
     }

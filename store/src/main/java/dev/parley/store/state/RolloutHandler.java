@@ -36,11 +36,13 @@ import dev.parley.store.view.ConfigProposal;
 import dev.parley.store.view.Rollout;
 import dev.parley.store.view.Rollout.Begun;
 import dev.parley.store.view.Rollout.State;
+import dev.parley.store.view.RolloutAuthors;
 import dev.parley.store.view.RolloutPart;
 import dev.parley.store.view.Rollouts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -119,6 +121,9 @@ final class RolloutHandler {
                 .withStage(new Begun(revision, run.atMillis()), ClusterClock.ageMillis(run.map(), run.atMillis()));
         written.addAll(put(run, CanaryHandler.begin(run, rollout)));
         Rollouts.putUnderWay(run.map(), Stream.concat(Rollouts.underWay(run.map()).stream(), Stream.of(rollout.id())));
+        if (run.formatLevel() >= EntryCodec.LEVEL_OF_SHARES) {
+            RolloutAuthors.add(run.map(), run.unkept(), run.revision(), rollout);
+        }
         forgetOldest(run, written);
         return written;
     }
@@ -146,6 +151,9 @@ final class RolloutHandler {
         }
         Rollout forgotten = toForget(run);
         delete(run, new Change(Keyspace.CONFIG_ROLLOUT, Rollouts.keyOf(forgotten.id())), written);
+        if (run.formatLevel() >= EntryCodec.LEVEL_OF_SHARES) {
+            RolloutAuthors.remove(run.map(), forgotten.id());
+        }
         Rollouts.forgetReaders(run.map(), forgotten.id());
         ReviewHandler.rolloutForgotten(run, forgotten);
         Set<Change> alreadyWritten = Set.copyOf(written);
@@ -164,18 +172,22 @@ final class RolloutHandler {
     }
 
     private static Rollout toForget(BatchContext run) {
-        // Only the ids are collected, because the paths of one roll-out can take a megabyte.
-        record Ended(long id, String author) {}
-        List<Ended> ended = new ArrayList<>();
-        run.unkept().scan(Keyspace.CONFIG_ROLLOUT, KeyRange.ALL, run.revision(), false, (key, live) -> {
+        if (run.hasShares()) {
+            Map<Long, String> ended = RolloutAuthors.all(run.unkept(), run.revision());
+            Rollouts.underWay(run.map()).forEach(ended::remove);
+            long id = ListEviction.oldestOfLargestHolder(List.copyOf(ended.entrySet()), Map.Entry::getValue)
+                    .getKey();
+            return Rollouts.find(run.map(), id).orElseThrow();
+        }
+        List<Rollout> oldest = new ArrayList<>(1);
+        run.map().scan(Keyspace.CONFIG_ROLLOUT, KeyRange.ALL, run.revision(), false, (key, live) -> {
             Rollout found = Rollout.of(live);
             if (!found.isUnderWay()) {
-                ended.add(new Ended(found.id(), found.author()));
+                oldest.add(found);
             }
-            return ended.isEmpty() || run.hasShares();
+            return oldest.isEmpty();
         });
-        long id = ListEviction.oldestOfLargestHolder(ended, Ended::author).id();
-        return Rollouts.find(run.map(), id).orElseThrow();
+        return oldest.getFirst();
     }
 
     private static boolean isThere(BatchContext run, Change change) {

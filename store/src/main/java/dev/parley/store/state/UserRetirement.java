@@ -16,6 +16,7 @@ import dev.parley.store.view.References;
 import dev.parley.store.view.Review;
 import dev.parley.store.view.Reviews;
 import dev.parley.store.view.Rollout;
+import dev.parley.store.view.RolloutAuthors;
 import dev.parley.store.view.Rollouts;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,6 +126,7 @@ final class UserRetirement {
         Rollout retired = rollout.withAuthor(Ownership.retired(rollout.author()));
         Key key = Rollouts.keyOf(rollout.id());
         run.put(Keyspace.CONFIG_ROLLOUT, key, "", retired.encode());
+        RolloutAuthors.update(run.map(), retired);
         run.commit(author, List.of(new Change(Keyspace.CONFIG_ROLLOUT, key)));
         if (ProtectionCheck.ofPaths(run.map(), run.revision(), retired.paths())
                 .rolloutRefusal(retired)

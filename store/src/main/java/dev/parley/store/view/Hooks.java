@@ -13,6 +13,7 @@ import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.Limits;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.StateMap;
 import dev.parley.store.data.SystemKeys;
@@ -92,35 +93,55 @@ public final class Hooks {
      *
      * @param atMillis agreed time of the latest loss
      * @param firstSequence of the cluster events among them; 0, as is {@code lastSequence}, if all were events of nodes
+     * @param nodeTotals what each node has reported last, oldest first
      */
-    public record Missed(long count, long atMillis, long firstSequence, long lastSequence) {
-        public static final Missed NONE = new Missed(0, 0, 0, 0);
+    public record Missed(long count, long atMillis, long firstSequence, long lastSequence, List<NodeTotal> nodeTotals) {
+        public static final Missed NONE = new Missed(0, 0, 0, 0, List.of());
+
+        /** See {@link dev.parley.store.command.RecordHookResult}. */
+        public record NodeTotal(String node, long series, int events) {}
 
         public Missed plusClusterEvent(long sequence, long nowMillis) {
             long first = firstSequence == 0 ? sequence : Math.min(firstSequence, sequence);
-            return new Missed(count + 1, nowMillis, first, Math.max(lastSequence, sequence));
+            return new Missed(count + 1, nowMillis, first, Math.max(lastSequence, sequence), nodeTotals);
         }
 
-        public Missed plusNodeEvents(long events, long nowMillis) {
-            return new Missed(count + events, nowMillis, firstSequence, lastSequence);
+        /** Adds the events that the node has not reported before. */
+        public Missed with(NodeTotal total, long nowMillis) {
+            int counted = nodeTotals.stream()
+                    .filter(former -> former.node().equals(total.node()) && former.series() == total.series())
+                    .mapToInt(NodeTotal::events)
+                    .sum();
+            if (total.events() <= counted) {
+                return this;
+            }
+            List<NodeTotal> totals = new ArrayList<>(nodeTotals);
+            totals.removeIf(former -> former.node().equals(total.node()));
+            totals.add(total);
+            if (totals.size() > Limits.MEMBERS_MAX) {
+                totals.removeFirst();
+            }
+            return new Missed(
+                    count + total.events() - counted, nowMillis, firstSequence, lastSequence, List.copyOf(totals));
         }
 
         /** The leader has the event that it is delivering in memory, so that event can arrive after it was counted. */
         public Missed afterLateDelivery(long sequence) {
             boolean wasCounted = count > 0 && firstSequence <= sequence && sequence <= lastSequence;
-            return wasCounted ? new Missed(count - 1, atMillis, firstSequence, lastSequence) : this;
+            return wasCounted ? new Missed(count - 1, atMillis, firstSequence, lastSequence, nodeTotals) : this;
         }
 
         public void store(StateMap map, String id) {
             if (count > 0) {
-                map.putCell(
-                        SystemKeys.hookMissed(id),
-                        new BinaryWriter(32)
-                                .i64(count)
-                                .i64(atMillis)
-                                .i64(firstSequence)
-                                .i64(lastSequence)
-                                .toBytes());
+                BinaryWriter out = new BinaryWriter(64)
+                        .i64(count)
+                        .i64(atMillis)
+                        .i64(firstSequence)
+                        .i64(lastSequence)
+                        .i32(nodeTotals.size());
+                nodeTotals.forEach(
+                        total -> out.text(total.node()).i64(total.series()).i32(total.events()));
+                map.putCell(SystemKeys.hookMissed(id), out.toBytes());
             } else if (map.cell(SystemKeys.hookMissed(id)).isPresent()) {
                 map.removeCell(SystemKeys.hookMissed(id));
             }
@@ -130,7 +151,12 @@ public final class Hooks {
     public static Missed missed(MapView view, String id) {
         return view.cell(SystemKeys.hookMissed(id))
                 .map(BinaryReader::new)
-                .map(in -> new Missed(in.i64(), in.i64(), in.i64(), in.i64()))
+                .map(in -> new Missed(
+                        in.i64(),
+                        in.i64(),
+                        in.i64(),
+                        in.i64(),
+                        in.list(Limits.MEMBERS_MAX, () -> new Missed.NodeTotal(in.text(), in.i64(), in.i32()))))
                 .orElse(Missed.NONE);
     }
 

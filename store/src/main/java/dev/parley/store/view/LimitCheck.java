@@ -67,12 +67,25 @@ public record LimitCheck(MapView view, long revision) {
      * {@linkplain Ownership#retired retired name}. Visits up to 13,000 items.
      */
     public List<Holding> largestHolders(CountedLimit limit, int countMax) {
-        return new LimitHolders(view, revision)
-                .all(limit).stream()
-                        .filter(holding -> !holding.user().isEmpty())
-                        .sorted(Holding.LARGEST_FIRST)
-                        .limit(countMax)
-                        .toList();
+        return largest(new LimitHolders(view, revision).all(limit), countMax);
+    }
+
+    /**
+     * As {@link #largestHolders}, but only with the reports of the last hour. Reports never expire, so a user who has stopped flooding
+     * them would otherwise be named for ever, although its old reports are the first to go and harm nobody.
+     */
+    public List<Holding> largestActiveHolders(CountedLimit limit, int countMax) {
+        return limit == CountedLimit.REPORTS
+                ? largest(new LimitHolders(view, revision).ofRecentReports(), countMax)
+                : largestHolders(limit, countMax);
+    }
+
+    private static List<Holding> largest(List<Holding> holdings, int countMax) {
+        return holdings.stream()
+                .filter(holding -> !holding.user().isEmpty())
+                .sorted(Holding.LARGEST_FIRST)
+                .limit(countMax)
+                .toList();
     }
 
     /** Why the user cannot create so many further items; empty if there is room. */

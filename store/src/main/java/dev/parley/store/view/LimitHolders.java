@@ -3,8 +3,11 @@ package dev.parley.store.view;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Holding;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.SystemKeys;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +19,8 @@ import java.util.stream.Stream;
  * administrator ask.
  */
 record LimitHolders(MapView view, long revision) {
+    private static final Duration RECENT = Duration.ofHours(1);
+
     /** In no particular order; empty for a limit whose items are not part of the replicated state, or belong to no user. */
     List<Holding> all(CountedLimit limit) {
         return switch (limit) {
@@ -29,7 +34,7 @@ record LimitHolders(MapView view, long revision) {
                         .flatMap(id -> Rollouts.find(view, id).stream())
                         .map(Rollout::author));
             case HOOK_BACKLOG -> HookBacklog.holdings(view, revision);
-            case LISTED_ROLLOUTS -> tally(authorsOfRollouts());
+            case LISTED_ROLLOUTS -> tally(RolloutAuthors.all(view, revision).values().stream());
             case OPEN_REVIEWS -> tally(Reviews.open(view, revision).stream().map(Review::author));
             case KEPT_REVIEWS -> tally(Reviews.all(view, revision).stream().map(Review::author));
             case PROTECTIONS -> tally(Protections.all(view, revision).stream().map(Protections.Restriction::author));
@@ -39,6 +44,19 @@ record LimitHolders(MapView view, long revision) {
             case SCHEMAS, GUARDS, QUOTAS, USERS, ROLES, ISSUERS -> tally(owners(limit.text()));
             default -> List.of();
         };
+    }
+
+    List<Holding> ofRecentReports() {
+        long horizon = ClusterClock.lastTickMillis(view) - RECENT.toMillis();
+        List<String> holders = new ArrayList<>();
+        view.scan(Keyspace.CONFIG_ACK, KeyRange.ALL, revision, false, (key, live) -> {
+            ConfigAck report = ConfigAck.of(live);
+            if (report.atMillis() > horizon) {
+                holders.add(report.holder());
+            }
+            return true;
+        });
+        return tally(holders.stream());
     }
 
     /** @param withDeleted whether to add what deleted users of this name have left */
@@ -62,12 +80,6 @@ record LimitHolders(MapView view, long revision) {
             case PENDING_PROPOSALS -> Optional.of(Holdings.PENDING_PROPOSALS);
             default -> Optional.empty();
         };
-    }
-
-    private Stream<String> authorsOfRollouts() {
-        List<String> authors = new ArrayList<>();
-        Rollouts.visit(view, revision, rollout -> authors.add(rollout.author()));
-        return authors.stream();
     }
 
     private Stream<String> owners(String kind) {

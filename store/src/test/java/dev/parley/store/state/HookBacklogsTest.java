@@ -181,7 +181,7 @@ final class HookBacklogsTest {
     void savingAHookResetsItsLossesAndOwesItNoEventThatItDidNotWant() {
         begin(EntryCodec.LEVEL_OF_SHARES, Access.Mode.ENFORCE);
         save("ann", "pager", FROZEN);
-        script.run(new RecordHookResult("pager", hook("pager").revision(), "degraded", "", 4));
+        script.run(new RecordHookResult("pager", hook("pager").revision(), "degraded", "", 4, 1));
         assertEquals(4, missed("pager"));
         happen(REGISTERED, 10, 10);
 
@@ -189,6 +189,22 @@ final class HookBacklogsTest {
 
         assertEquals(0, missed("pager"));
         assertEquals(Optional.empty(), next("pager"));
+    }
+
+    @Test
+    void aNodesLossesCountOnceHoweverOftenTheyAreReported() {
+        begin(EntryCodec.LEVEL_OF_SHARES, Access.Mode.ENFORCE);
+        save("ann", "pager", "*");
+        long revision = hook("pager").revision();
+        for (int total : List.of(3, 3, 5, 4, 5)) {
+            script.run(new RecordHookResult("pager", revision, "degraded", "", total, 1));
+        }
+        assertEquals(5, missed("pager"));
+
+        script.run(new RecordHookResult("pager", revision, "degraded", "", 2, 2));
+        assertEquals(7, missed("pager"));
+        var ofOtherNode = new Hooks.Missed.NodeTotal("other", 2, 2);
+        assertEquals(9, Hooks.missed(script.map, "pager").with(ofOtherNode, 0).count());
     }
 
     @Test
@@ -204,7 +220,7 @@ final class HookBacklogsTest {
 
         assertEquals(LISTED + 2, cells(SystemKeys.EVENTS));
         assertEquals(Optional.of(freezes.getFirst()), next("changed"));
-        script.run(new RecordHookResult("changed", hook("changed").revision(), "degraded", "", 1));
+        script.run(new RecordHookResult("changed", hook("changed").revision(), "degraded", "", 1, 1));
         RestoreCleanup.begin(script.map);
         assertEquals(0, cells(SystemKeys.EVENTS) + cells(SystemKeys.HOOK_BACKLOGS) + cells(SystemKeys.HOOKS_MISSED));
     }

@@ -244,6 +244,13 @@ final class SharedLimitsTest {
         assertTakesFromLargest(
                 CountedLimit.LISTED_ROLLOUTS, cluster::finishedRollout, id -> Rollouts.find(script.map, id)
                         .isPresent());
+        List<Long> indexed = new ArrayList<>();
+        script.map.cells(
+                SystemKeys.ROLLOUT_AUTHORS,
+                (name, author) -> indexed.add(SystemKeys.numberOf(SystemKeys.ROLLOUT_AUTHORS, name)));
+        List<Long> listed = new ArrayList<>();
+        Rollouts.visit(script.map, script.revision(), rollout -> listed.add(rollout.id()));
+        assertEquals(listed.reversed(), indexed);
     }
 
     @Test

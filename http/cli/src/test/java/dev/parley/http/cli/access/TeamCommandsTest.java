@@ -147,7 +147,7 @@ final class TeamCommandsTest {
         var result = new RecordHookResult("chat", server.revision(), "config_changed", "HTTP 400");
         server.node().replica().submit(Submission.of(result), Duration.ofSeconds(30));
         assertContains("failed: HTTP 400", as("admin", "hook", "list"));
-        var afterLoss = new RecordHookResult("chat", result.revision(), "degraded", "", 3);
+        var afterLoss = new RecordHookResult("chat", result.revision(), "degraded", "", 3, 1);
         server.node().replica().submit(Submission.of(afterLoss), Duration.ofSeconds(30));
         assertContains("missed 3 events", as("admin", "hook", "list"));
         assertFalse(as("admin", "hook", "list").contains("delivered"));

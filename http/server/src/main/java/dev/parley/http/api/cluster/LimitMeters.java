@@ -123,7 +123,7 @@ public final class LimitMeters {
                 .map(view -> {
                     try (view) {
                         return new LimitCheck(view, view.position().revision())
-                                .largestHolders(limit, HolderAccount.REPORTED_MAX);
+                                .largestActiveHolders(limit, HolderAccount.REPORTED_MAX);
                     } catch (DamagedTables reported) {
                         return List.<Holding>of();
                     }
