@@ -1,6 +1,9 @@
 package dev.parley.store.replica;
 
 import dev.parley.store.command.EntryCodec;
+import dev.parley.store.command.LeaderCommand;
+import dev.parley.store.command.Submission;
+import dev.parley.store.data.Limits;
 import dev.parley.store.log.FakeLog;
 import dev.parley.store.log.FakeLogClient;
 import dev.parley.store.log.SchedulerThread;
@@ -10,6 +13,7 @@ import dev.parley.store.storage.StateView;
 import dev.parley.store.view.ClusterState;
 import java.time.Duration;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -20,6 +24,7 @@ public final class SingleNode implements AutoCloseable {
     private final AtomicReference<FakeLogClient> client = new AtomicReference<>();
     private final AtomicReference<Throwable> fault = new AtomicReference<>();
     private final MemoryStateStore store = MemoryStateStore.empty(UUID.randomUUID());
+    private final AtomicLong clockLeadMillis = new AtomicLong();
     private final LocalReplica replica;
 
     private SingleNode(ReplicaConfig config, int entryBytesMax) {
@@ -33,7 +38,7 @@ public final class SingleNode implements AutoCloseable {
                 },
                 SnapshotSource.none(),
                 System::nanoTime,
-                System::currentTimeMillis,
+                this::clockMillis,
                 UUID::randomUUID,
                 (invariant, cause) -> fault.compareAndSet(null, cause)));
     }
@@ -80,6 +85,20 @@ public final class SingleNode implements AutoCloseable {
     public void useNewestFormat() {
         replica.seekLeadership(true);
         await(this::hasNewestFormat, Duration.ofSeconds(10));
+    }
+
+    private long clockMillis() {
+        return System.currentTimeMillis() + clockLeadMillis.get();
+    }
+
+    /** Advances the clock of a node that leads, in steps of which each counts in full toward the cluster's age. */
+    public void advanceClock(Duration time) {
+        long stepMillis = Limits.AGE_PER_TICK_MAX.toMillis();
+        for (long passed = 0; passed < time.toMillis(); passed += stepMillis) {
+            clockLeadMillis.addAndGet(stepMillis);
+            var tick = new LeaderCommand.Tick(replica.status().epoch(), clockMillis());
+            replica.submit(Submission.of(tick), Duration.ofMinutes(1));
+        }
     }
 
     private boolean hasNewestFormat() {

@@ -227,6 +227,14 @@ public final class TestServer implements AutoCloseable {
         return new TestServer(new Parts(replica).withClock(nanos), LOCAL);
     }
 
+    /** As {@link #start(Replica, LongSupplier)}, but with the time of day, processes, and hooks that may call this machine. */
+    public static TestServer start(Replica replica, LongSupplier nanos, ProcessService processes) {
+        var parts = new Parts(replica);
+        parts.processes = processes;
+        parts.environment = new Environment(nanos, System::currentTimeMillis, () -> "r", new SplittableRandom(7));
+        return parts.serveWithHooksAndKeys(LOCAL);
+    }
+
     /** Serves a replica that the caller closes, with a clock that the test sets, and may call this machine if the rule allows it. */
     public static TestServer start(Replica replica, AtomicLong epochMillis, Supplier<AddressRule> destinations) {
         return start(replica, epochMillis, destinations, LOCAL);
