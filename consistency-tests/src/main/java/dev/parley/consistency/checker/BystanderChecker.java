@@ -160,7 +160,8 @@ public final class BystanderChecker implements Checker {
                 .map(event -> new Finding(
                         "failed-action",
                         "",
-                        "The action " + event.f() + " failed: " + event.value().asText() + "."));
+                        "The action " + event.f() + " failed: " + event.value().asText() + ".",
+                        event.line()));
     }
 
     /** Only puts and gets are frequent enough to compare. */

@@ -72,6 +72,11 @@ final class CommittedConfig {
         return compacted > 0 ? Optional.empty() : Optional.of(new Version(0, Json.NULL));
     }
 
+    /** Whether compaction has left enough of the history to judge a value. */
+    boolean isKnown(String path, long revision) {
+        return revision > compacted && at(path, revision).isPresent();
+    }
+
     boolean mayHold(String path, long revision, Json value) {
         return revision <= compacted
                 || at(path, revision)

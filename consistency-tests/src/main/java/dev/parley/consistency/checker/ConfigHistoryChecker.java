@@ -85,7 +85,7 @@ final class ConfigHistoryChecker implements Checker {
         }
 
         private void read(Operation read) {
-            if (read.ok()) {
+            if (read.ok() && committed.isKnown(read.key(), revision(read))) {
                 judgement.apply(
                         Rule.WRONG_VALUE,
                         committed.mayHold(read.key(), revision(read), read.output()),
@@ -97,7 +97,7 @@ final class ConfigHistoryChecker implements Checker {
 
         /** A release is committed at one revision, so a read that equals the state at its revision cannot show half of one. */
         private void layers(Operation read) {
-            if (!read.ok()) {
+            if (!read.ok() || revision(read) <= committed.compacted()) {
                 return;
             }
             Set<String> paths = new TreeSet<>(committed.paths());
@@ -154,6 +154,7 @@ final class ConfigHistoryChecker implements Checker {
                     .members()
                     .forEach((path, value) -> judgement.apply(
                             Rule.MISSING,
+                            path,
                             committed.mayHold(path, revision, value),
                             () -> name + " is missing from " + path + " at revision " + revision + ".",
                             change));
@@ -167,6 +168,7 @@ final class ConfigHistoryChecker implements Checker {
                         long actual = before.value().isNull() ? 0 : before.revision();
                         judgement.apply(
                                 Rule.IGNORED_PRECONDITION,
+                                path,
                                 actual == expected,
                                 () -> name + " required " + path + " to be " + describe(expected)
                                         + ", but was committed while that entry was " + describe(actual) + ".",
@@ -185,6 +187,7 @@ final class ConfigHistoryChecker implements Checker {
                         .toList();
                 judgement.apply(
                         Rule.IGNORED_PRECONDITION,
+                        prefix,
                         changed.isEmpty(),
                         () -> name + " was committed although " + changed + " had changed since revision " + since
                                 + ".",

@@ -51,7 +51,8 @@ final class ElectionChecker implements Checker {
                                 + (token(earlier) == token(operation)
                                         ? "it had resigned."
                                         : "the leader with token " + token(earlier) + " had been seen."),
-                        operation);
+                        operation,
+                        earlier);
             }
         });
     }

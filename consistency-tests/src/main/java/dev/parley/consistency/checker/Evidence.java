@@ -3,43 +3,72 @@ package dev.parley.consistency.checker;
 import dev.parley.consistency.history.History;
 import dev.parley.consistency.history.Operation;
 import dev.parley.consistency.history.Operations;
-import java.util.List;
+import dev.parley.consistency.json.Json;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
 
 /**
- * Decides whether a recorded history gave its model anything to judge. A store that refuses every request violates no guarantee, and
- * neither do writes that nobody reads. The suite's own runs have the stricter {@link StatsChecker}.
+ * Says which operations give a model something to judge. A store that refuses every request violates no guarantee, and neither do writes
+ * that nobody reads, or the operations of another model. Each model of {@link Checkers} names its evidence. The verdicts of the suite's own
+ * runs do not depend on it, because those runs have {@link StatsChecker}.
+ *
+ * @param lack says that a history has no evidence, as the beginning of a sentence
+ * @param isJudged whether the model can refute an operation that the store has answered
+ * @param minimum how many such operations the model needs
  */
-public final class Evidence {
-    /** The models that can refute only certain operations. Any successful operation is evidence for the other models. */
-    private static final Map<String, List<String>> JUDGED = Map.ofEntries(
-            Map.entry("register", List.of("read", "cas")),
-            Map.entry("cas-register", List.of("read", "cas")),
-            Map.entry("kv", List.of("get")),
-            Map.entry("set", List.of("read")),
-            Map.entry("counter", List.of("read")),
-            Map.entry("bank", List.of("read")),
-            Map.entry("unordered-queue", List.of("dequeue")),
-            Map.entry("long-fork", List.of("read")),
-            Map.entry("causal-reverse", List.of("read")));
+@NullMarked
+public record Evidence(String lack, Predicate<Operation> isJudged, int minimum) {
+    /** For a model that judges only by its {@link Rule rules}, whose applications are evidence in every model. */
+    static final Evidence RULES = of("No operation has a result to which a rule of the model applies", any -> false);
 
-    private Evidence() {}
+    static final Evidence ANY = of("No operation has succeeded", any -> true);
 
-    /** Returns the model's verdict, or {@code unknown} in place of a {@code valid} that rests on nothing. An empty history stays valid. */
+    static Evidence of(String lack, Predicate<Operation> isJudged) {
+        return new Evidence(lack, isJudged, 1);
+    }
+
+    /** For a model that can refute the operations with these names. */
+    static Evidence named(String... names) {
+        Set<String> judged = Set.of(names);
+        return of("No " + String.join(" or ", names) + " has succeeded", operation -> judged.contains(operation.f()));
+    }
+
+    /** For a model that can refute an operation only by comparing it with another one. */
+    static Evidence twoOf(String operations, Predicate<Operation> isJudged) {
+        return new Evidence("Fewer than two " + operations, isJudged, 2);
+    }
+
+    /** Returns a checker whose verdict also says how many operations the model has judged. */
+    Checker countedIn(String model, Checker checker) {
+        return equals(RULES)
+                ? checker
+                : (history, limits) -> checker.check(history, limits)
+                        .and(Verdict.valid(Map.of(Verdict.JUDGED, new Json.Obj(Map.of(model, count(history))))));
+    }
+
+    private Json count(History history) {
+        long judged = Operations.pairLeniently(history).stream()
+                .filter(operation -> isAnswered(operation) && isJudged.test(operation))
+                .count();
+        return Json.of(judged < minimum ? 0 : judged);
+    }
+
+    /**
+     * Returns the model's verdict, or {@code unknown} in place of a {@code valid} that rests on nothing. A history without operations stays
+     * valid, as its format promises.
+     *
+     * @param verdict of the checker that {@link Checkers#named} returns
+     */
     public static Verdict require(String model, History history, Verdict verdict) {
-        if (verdict.answer() != Validity.VALID) {
+        if (verdict.answer() != Validity.VALID
+                || verdict.hasEvidence()
+                || Operations.pairLeniently(history).isEmpty()) {
             return verdict;
         }
-        List<Operation> operations = Operations.pairLeniently(history);
-        List<String> judged = JUDGED.getOrDefault(model, List.of());
-        boolean hasEvidence = operations.stream()
-                .anyMatch(operation -> isAnswered(operation) && (judged.isEmpty() || judged.contains(operation.f())));
-        if (operations.isEmpty() || hasEvidence) {
-            return verdict;
-        }
-        String missing = judged.isEmpty() ? "operation" : String.join(" or ", judged);
-        return verdict.and(Verdict.unknown(
-                new Finding("no-evidence", "", "No " + missing + " has succeeded, so the history proves nothing.")));
+        String reason = Checkers.entry(model).evidence().lack() + ", so the history proves nothing.";
+        return verdict.and(Verdict.unknown(new Finding("no-evidence", "", reason)));
     }
 
     /** In published histories, a cas that fails without an error is the store's answer to the comparison. Some have no other answer. */

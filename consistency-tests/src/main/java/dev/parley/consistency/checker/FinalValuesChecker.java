@@ -5,13 +5,16 @@ import dev.parley.consistency.history.Operation;
 import dev.parley.consistency.history.Operations;
 import dev.parley.consistency.json.Json;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Decides whether each key ends with the result of a write that may have been its last one. A {@code put} and a {@code txn} set their
@@ -44,14 +47,17 @@ final class FinalValuesChecker implements Checker {
                 all.addAll(rangeDeletes.getOrDefault(key.substring(0, length), List.of()));
             }
             Set<Json> possible = possibleValues(all);
+            Optional<Operation> lastWrite =
+                    all.stream().filter(Operation::ok).max(Comparator.comparingInt(Operation::invoked));
             for (Operation list : lists) {
                 Json value = list.output().get(key);
                 judgement.apply(
                         Rule.WRONG_FINAL_VALUE,
+                        key,
                         possible.contains(value),
                         () -> "The key " + key + " ended with the value " + value.text()
                                 + ", which no last write can have left.",
-                        list);
+                        Stream.concat(Stream.of(list), lastWrite.stream()).toArray(Operation[]::new));
             }
         });
         return judgement.verdict(Map.of());

@@ -37,6 +37,7 @@ final class HoldRules {
     private static void checkOverlaps(List<Operation> holds, Judgement judgement) {
         SequencedMap<Integer, Operation> current = new LinkedHashMap<>();
         long taken = 0;
+        boolean isFirst = true;
         for (Boundary boundary : boundaries(holds)) {
             Operation hold = boundary.hold();
             long permits = hold.number(hold.output(), "permits", 1);
@@ -48,22 +49,38 @@ final class HoldRules {
             Operation oldest = current.isEmpty() ? hold : current.firstEntry().getValue();
             current.put(hold.id(), hold);
             taken += permits;
-            judgement.apply(
-                    Rule.OVERLAPPING_HOLDS,
-                    taken <= hold.number(hold.output(), "limit", 1),
-                    () -> "Token " + token(hold) + " was granted although there was no room: the holder of token "
-                            + token(oldest) + " had not released it, and its lease had not run out.",
-                    hold,
-                    oldest);
+            boolean fits = taken <= hold.number(hold.output(), "limit", 1);
+            // The first hold has nothing that it could overlap.
+            if (!isFirst || !fits) {
+                judgement.apply(
+                        Rule.OVERLAPPING_HOLDS,
+                        fits,
+                        () -> "Token " + token(hold) + " was granted although there was no room: the holder of token "
+                                + token(oldest)
+                                + " had not released it, and its lease had not run out. Both held it for "
+                                + overlapMillis(hold, oldest) + " ms.",
+                        hold,
+                        oldest);
+            }
+            isFirst = false;
         }
+    }
+
+    private static long overlapMillis(Operation later, Operation earlier) {
+        long nanos = Math.min(held(later, "until"), held(earlier, "until")) - held(later, "from");
+        return Math.ceilDiv(nanos, 1_000_000);
+    }
+
+    private static long held(Operation hold, String boundary) {
+        return hold.number(hold.output().get("held"), boundary, 0);
     }
 
     /** Returns the starts and ends in the order of time. A period that ends at a moment does not overlap one that starts then. */
     private static List<Boundary> boundaries(List<Operation> holds) {
         List<Boundary> boundaries = new ArrayList<>();
         for (Operation hold : holds) {
-            long from = hold.number(hold.output().get("held"), "from", 0);
-            long until = hold.number(hold.output().get("held"), "until", 0);
+            long from = held(hold, "from");
+            long until = held(hold, "until");
             if (from < until) {
                 boundaries.add(new Boundary(from, true, hold));
                 boundaries.add(new Boundary(until, false, hold));

@@ -29,9 +29,14 @@ final class Judgement {
      * @param involved the operations that prove a violation, the decisive one first
      */
     void apply(Rule rule, boolean holds, Supplier<String> violation, Operation... involved) {
+        apply(rule, item(involved[0]), holds, violation, involved);
+    }
+
+    /** Applies a rule once, to one of several items that the decisive operation covers. */
+    void apply(Rule rule, String item, boolean holds, Supplier<String> violation, Operation... involved) {
         applications.merge(rule, 1L, Long::sum);
         if (!holds) {
-            report(rule.toString(), violation.get(), involved);
+            report(rule.toString(), item, violation.get(), involved);
         }
     }
 
@@ -42,17 +47,34 @@ final class Judgement {
      * @param failure says what did not happen, as the beginning of a sentence
      */
     void applyDeadline(Rule rule, Json wait, String failure, Operation operation) {
+        applyDeadline(rule, wait, failure, () -> "", operation);
+    }
+
+    /** @param details further sentences for the finding, each with a leading space */
+    void applyDeadline(Rule rule, Json wait, String failure, Supplier<String> details, Operation operation) {
         boolean happened = wait.get("happened").isTrue();
         long healthyMillis = operation.number(wait, "healthy_ms", 0);
         if (happened || healthyMillis >= Rule.DEADLINE.toMillis()) {
-            apply(rule, happened, () -> failure + " for another " + healthyMillis / 1_000 + " s.", operation);
+            apply(
+                    rule,
+                    happened,
+                    () -> failure + " for another " + healthyMillis / 1_000 + " s." + details.get(),
+                    operation);
         }
     }
 
     /** Reports a violation that belongs to no counted rule. */
     void report(String kind, String sentence, Operation... involved) {
+        report(kind, item(involved[0]), sentence, involved);
+    }
+
+    private static String item(Operation operation) {
+        return operation.key().isEmpty() ? operation.result().get("item").asText() : operation.key();
+    }
+
+    private void report(String kind, String item, String sentence, Operation... involved) {
         List<Integer> lines = Stream.of(involved).map(Operation::line).toList();
-        findings.add(new Finding(kind, involved[0].key(), sentence, lines));
+        findings.add(new Finding(kind, item, sentence, lines));
     }
 
     Verdict verdict(Map<String, Json> facts) {

@@ -3,6 +3,7 @@ package dev.parley.consistency.checker;
 import dev.parley.consistency.history.History;
 import dev.parley.consistency.history.Operation;
 import dev.parley.consistency.history.Operations;
+import dev.parley.consistency.history.RunTime;
 import dev.parley.consistency.json.Json;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,10 @@ import java.util.Set;
  * Decides whether keys live exactly as long as their lease, by the clients' clock. A {@code live} renews and revokes a lease, and returns
  * its own conclusion. An {@code expire} abandons a lease with two keys, and returns the wait for their deletion, {@code lasted_ms} since
  * the last acknowledged renewal was sent, {@code ttl_ms}, and whether a read showed only one of the keys ({@code partly}).
+ *
+ * <p>The field {@code lease} of a completion has the lease's {@code id} and {@code ttl_ms}, and times in nanoseconds since the invocation:
+ * when the grant was {@code requested}, when each acknowledged renewal was sent ({@code renewed}), when the lease was seen to be
+ * {@code gone}, and when a {@code read_after_revocation} was answered. Without that field, the conclusion of a {@code live} is trusted.
  */
 final class LeaseChecker implements Checker {
 
@@ -31,32 +36,82 @@ final class LeaseChecker implements Checker {
             judgement.report(
                     conclusion.isEmpty() ? "malformed" : conclusion, "The lease did not behave as promised.", life);
         }
-        judgement.apply(
-                Rule.EARLY, !conclusion.equals("early"), () -> "The key vanished before its lease expired.", life);
-        judgement.apply(
-                Rule.OUTLIVED,
-                !conclusion.equals("outlived"),
-                () -> "The key was still there after its lease had been revoked.",
-                life);
+        Json lease = life.result().get("lease");
+        boolean isEarly = conclusion.equals("early");
+        boolean hasOutlived = conclusion.equals("outlived");
+        if (isEarly || lease.isNull() || !lease.get("renewed").items().isEmpty()) {
+            judgement.apply(
+                    Rule.EARLY,
+                    !isEarly,
+                    () -> "The key vanished before its lease expired." + describeLease(life),
+                    life);
+        }
+        if (hasOutlived
+                || (lease.isNull()
+                        ? !isEarly
+                        : !lease.get("read_after_revocation").isNull())) {
+            judgement.apply(
+                    Rule.OUTLIVED,
+                    !hasOutlived,
+                    () -> "The key was still there after its lease had been revoked." + describeLease(life),
+                    life);
+        }
     }
 
     private static void checkExpired(Operation expiry, Judgement judgement) {
         Json seen = expiry.output();
         judgement.applyDeadline(
-                Rule.ENDLESS, seen, "After their lease had run out, a healthy cluster kept the keys", expiry);
-        judgement.apply(
-                Rule.PARTLY_EXPIRED,
-                !seen.get("partly").isTrue(),
-                () -> "A read showed only one of the two keys of a lease.",
+                Rule.ENDLESS,
+                seen,
+                "After their lease had run out, a healthy cluster kept the keys",
+                () -> describeLease(expiry),
                 expiry);
+        boolean isPartlyGone = seen.get("partly").isTrue();
+        if (isPartlyGone || seen.get("happened").isTrue()) {
+            judgement.apply(
+                    Rule.PARTLY_EXPIRED,
+                    !isPartlyGone,
+                    () -> "A read showed only one of the two keys of a lease." + describeLease(expiry),
+                    expiry);
+        }
         if (seen.get("happened").isTrue()) {
             long lasted = expiry.outputNumber("lasted_ms");
             long ttl = expiry.outputNumber("ttl_ms");
             judgement.apply(
                     Rule.EARLY,
                     lasted >= ttl,
-                    () -> "The keys of a lease of " + ttl + " ms were gone after " + lasted + " ms.",
+                    () -> "The keys of a lease of " + ttl + " ms were gone after " + lasted + " ms."
+                            + describeLease(expiry),
                     expiry);
         }
+    }
+
+    /** Returns sentences about the lease of an operation, each with a leading space. */
+    private static String describeLease(Operation operation) {
+        Json lease = operation.result().get("lease");
+        if (!(lease.get("requested") instanceof Json.Int)) {
+            return "";
+        }
+        List<String> renewals = lease.get("renewed").items().stream()
+                .map(sent -> time(operation, sent))
+                .toList();
+        Json gone = lease.get("gone");
+        Json read = lease.get("read_after_revocation");
+        return " The lease " + lease.get("id").plainText() + " has a TTL of "
+                + lease.get("ttl_ms").text()
+                + " ms, and was requested at " + time(operation, lease.get("requested")) + "."
+                + (renewals.isEmpty()
+                        ? " No renewal was acknowledged."
+                        : " The client sent acknowledged renewals at " + String.join(", ", renewals) + ".")
+                + (gone.isNull()
+                        ? ""
+                        : " A response at " + time(operation, gone) + " showed that the lease or its keys were gone.")
+                + (read.isNull()
+                        ? ""
+                        : " The read after the revocation was answered at " + time(operation, read) + ".");
+    }
+
+    private static String time(Operation operation, Json nanos) {
+        return RunTime.text(RunTime.within(operation, nanos.asLong(0)));
     }
 }

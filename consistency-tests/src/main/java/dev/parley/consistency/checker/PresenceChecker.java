@@ -30,7 +30,8 @@ final class PresenceChecker implements Checker {
                 judgement.apply(
                         Rule.EARLY_LEFT,
                         lasted >= ttl,
-                        () -> "A member with a TTL of " + ttl + " ms left after " + lasted + " ms.",
+                        () -> "A member with a TTL of " + ttl + " ms left " + lasted
+                                + " ms after the sending of its last acknowledged renewal.",
                         member);
             }
             judgement.applyDeadline(

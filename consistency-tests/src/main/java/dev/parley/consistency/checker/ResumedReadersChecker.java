@@ -5,7 +5,6 @@ import dev.parley.consistency.history.Operation;
 import dev.parley.consistency.history.Operations;
 import dev.parley.consistency.json.Json;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
@@ -20,7 +19,9 @@ final class ResumedReadersChecker implements Checker {
     private record ReaderId(String topic, Json number) {}
 
     private static final class Progress {
-        private final Set<Json> received = new HashSet<>();
+        /** The operation that first returned each message. */
+        private final Map<Json, Operation> received = new HashMap<>();
+
         private boolean hasGap;
     }
 
@@ -44,11 +45,12 @@ final class ResumedReadersChecker implements Checker {
         String name = "Reader " + read.input().text() + " of " + read.key();
         reader.hasGap |= read.output().get("gap").isTrue();
         for (Json message : read.output().get("messages").items()) {
+            Operation first = reader.received.putIfAbsent(message, read);
             judgement.apply(
                     Rule.REPEATED_MESSAGE,
-                    reader.received.add(message),
+                    first == null,
                     () -> name + " got message " + message.text() + " twice.",
-                    read);
+                    first == null || first.id() == read.id() ? new Operation[] {read} : new Operation[] {read, first});
         }
         if (reader.hasGap) {
             return;
@@ -56,7 +58,7 @@ final class ResumedReadersChecker implements Checker {
         for (Json message : read.output().get("listed").items()) {
             judgement.apply(
                     Rule.MISSED_MESSAGE,
-                    reader.received.contains(message),
+                    reader.received.containsKey(message),
                     () -> name + " never got message " + message.text() + ", and no node reported a gap.",
                     read);
         }

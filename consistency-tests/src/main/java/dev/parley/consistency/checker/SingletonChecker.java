@@ -7,10 +7,12 @@ import dev.parley.consistency.history.RealTimeOrder;
 import dev.parley.consistency.json.Json;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Decides whether each singleton had one instance at a time, and runs in the end. {@code owner} returns the instance
@@ -39,18 +41,18 @@ public final class SingletonChecker implements Checker {
         List<Operation> completed =
                 Operations.pair(history).stream().filter(Operation::ok).toList();
         Operations.byKey(completed).forEach((name, operations) -> {
-            List<Write> writes = operations.stream()
-                    .flatMap(operation -> operation.output().get("deeds").items().stream())
+            Map<Write, Integer> lines = new LinkedHashMap<>();
+            operations.forEach(operation -> operation.output().get("deeds").items().stream()
                     .filter(write -> write.items().size() == 3)
                     .map(write -> new Write(
                             write.items().get(0).asLong(0),
                             write.items().get(1).asLong(0),
                             write.items().get(2).asText()))
-                    .distinct()
-                    .toList();
+                    .forEach(write -> lines.putIfAbsent(write, operation.line())));
+            List<Write> writes = List.copyOf(lines.keySet());
             writes.forEach(write -> tokens.add(write.token()));
             count[0] += writes.size();
-            findings.addAll(overlaps(name, writes));
+            findings.addAll(overlaps(name, writes, lines));
             findings.addAll(formerInstances(name, operations));
             operations.stream()
                     .filter(operation -> operation.f().equals("beats")
@@ -80,19 +82,33 @@ public final class SingletonChecker implements Checker {
 
     /** Finds writes of one singleton that were accepted from two instances at the same time. */
     public static List<Finding> overlaps(String name, List<Write> writes) {
-        TreeMap<Long, String> placed = new TreeMap<>();
+        return overlaps(name, writes, Map.of());
+    }
+
+    private static List<Integer> linesOf(Map<Write, Integer> lines, Write... writes) {
+        return Stream.of(writes)
+                .filter(lines::containsKey)
+                .map(lines::get)
+                .distinct()
+                .toList();
+    }
+
+    /** @param lines the line of the history that first shows each write */
+    private static List<Finding> overlaps(String name, List<Write> writes, Map<Write, Integer> lines) {
+        TreeMap<Long, Write> placed = new TreeMap<>();
         List<Finding> findings = new ArrayList<>();
         for (Write write : writes) {
-            String other = placed.putIfAbsent(write.token(), write.node());
-            if (other != null && !other.equals(write.node())) {
+            Write other = placed.putIfAbsent(write.token(), write);
+            if (other != null && !other.node().equals(write.node())) {
                 findings.add(new Finding(
                         "token-twice",
                         name,
-                        "Token " + write.token() + " was given to " + other + " and to " + write.node() + "."));
+                        "Token " + write.token() + " was given to " + other.node() + " and to " + write.node() + ".",
+                        linesOf(lines, write, other)));
             }
         }
         for (Write write : writes) {
-            Map.Entry<Long, String> next = placed.higherEntry(write.token());
+            Map.Entry<Long, Write> next = placed.higherEntry(write.token());
             boolean late = next != null && next.getKey() < write.revision();
             if (late || write.revision() <= write.token()) {
                 findings.add(new Finding(
@@ -101,8 +117,10 @@ public final class SingletonChecker implements Checker {
                         "A write of the instance with token " + write.token() + " on " + write.node()
                                 + " was accepted at revision " + write.revision()
                                 + (late
-                                        ? ", after " + next.getValue() + " had been given token " + next.getKey() + "."
-                                        : ", before the instance was placed.")));
+                                        ? ", after " + next.getValue().node() + " had been given token " + next.getKey()
+                                                + "."
+                                        : ", before the instance was placed."),
+                        late ? linesOf(lines, write, next.getValue()) : linesOf(lines, write)));
             }
         }
         return findings;
@@ -121,7 +139,8 @@ public final class SingletonChecker implements Checker {
                         name,
                         "The instance with token " + token(read) + " was shown after the one with token "
                                 + token(earlier) + ".",
-                        read.line()));
+                        read.line(),
+                        earlier.line()));
             }
         });
         return findings;

@@ -5,6 +5,7 @@ import dev.parley.consistency.history.Operation;
 import dev.parley.consistency.history.Operations;
 import dev.parley.consistency.json.Json;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,27 +31,39 @@ final class TotalQueueChecker implements Checker {
         Map<Json, Integer> attempted = new LinkedHashMap<>();
         Map<Json, Integer> acknowledged = new LinkedHashMap<>();
         Map<Json, Integer> dequeued = new LinkedHashMap<>();
+        Map<Json, Integer> enqueueLines = new HashMap<>();
+        Map<Json, Integer> dequeueLines = new HashMap<>();
         for (Operation operation : operations) {
             if (operation.f().equals("enqueue")) {
                 attempted.merge(operation.argument(), 1, Integer::sum);
                 if (operation.ok()) {
                     acknowledged.merge(operation.argument(), 1, Integer::sum);
+                    enqueueLines.put(operation.argument(), operation.line());
                 }
             } else if (operation.ok()) {
-                dequeued(operation).forEach(element -> dequeued.merge(element, 1, Integer::sum));
+                for (Json element : dequeued(operation)) {
+                    dequeued.merge(element, 1, Integer::sum);
+                    dequeueLines.put(element, operation.line());
+                }
             }
         }
         acknowledged.forEach((element, count) -> {
             if (dequeued.getOrDefault(element, 0) < count) {
                 findings.add(new Finding(
-                        "lost", key, "Element " + element.text() + " was acknowledged and never dequeued."));
+                        "lost",
+                        key,
+                        "Element " + element.text() + " was acknowledged and never dequeued.",
+                        enqueueLines.get(element)));
             }
         });
         dequeued.forEach((element, count) -> {
             int most = attempted.getOrDefault(element, 0);
             if (most == 0) {
                 findings.add(new Finding(
-                        "unexpected", key, "Element " + element.text() + " was dequeued and never enqueued."));
+                        "unexpected",
+                        key,
+                        "Element " + element.text() + " was dequeued and never enqueued.",
+                        dequeueLines.get(element)));
             } else if (count > most) {
                 duplicated.put(element.plainText(), Json.of(count));
             }

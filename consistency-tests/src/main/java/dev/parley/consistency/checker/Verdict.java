@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The result of a check.
@@ -16,6 +17,9 @@ import java.util.Map;
 public record Verdict(Validity answer, List<Finding> findings, Map<String, Json> facts) {
     /** The fact that says how often each {@link Rule} applied. */
     public static final String RULES = "rules";
+
+    /** The fact that says how many operations were {@link Evidence} for a model. */
+    public static final String JUDGED = "judged";
 
     private static final int FINDINGS_MAX = 100;
 
@@ -48,6 +52,18 @@ public record Verdict(Validity answer, List<Finding> findings, Map<String, Json>
     /** Returns how often each {@link Rule} applied, by its kind. */
     public Map<String, Json> applications() {
         return facts.getOrDefault(RULES, Json.NULL).members();
+    }
+
+    /** Returns how many operations each model has judged, by its name. A model that has only rules is not listed. */
+    public Map<String, Json> judgedOperations() {
+        return facts.getOrDefault(JUDGED, Json.NULL).members();
+    }
+
+    /** Whether a model has judged an operation, or a rule has applied. */
+    public boolean hasEvidence() {
+        return Stream.of(judgedOperations(), applications())
+                .flatMap(counts -> counts.values().stream())
+                .anyMatch(count -> count.asLong(0) > 0);
     }
 
     /** The result of two checks together. The findings that decide the answer come first. */

@@ -163,6 +163,8 @@ final class CheckCommand implements Callable<Integer> {
                 + RepeatOptions.argument(file.toString());
         HtmlReport.Page page = new HtmlReport.Page(
                 file + " as " + model,
+                "The model “" + model + "”",
+                "",
                 Checkers.guarantee(model),
                 Map.of("file", file.toString()),
                 command,

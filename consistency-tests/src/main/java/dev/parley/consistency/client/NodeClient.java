@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Sends requests to one node, each exactly once. It does not repeat or redirect requests, because the history of a run must show what happened. Safe for use by
@@ -46,6 +47,7 @@ public final class NodeClient implements AutoCloseable {
     private final Duration timeout;
     private final Api api;
     private final HttpClient http;
+    private final Optional<RequestLog> log;
 
     /** @param timeout how long to wait for an answer; after it the outcome of a write is unknown */
     public NodeClient(Machine machine, Duration timeout) {
@@ -65,27 +67,40 @@ public final class NodeClient implements AutoCloseable {
                         .version(HttpClient.Version.HTTP_1_1)
                         .connectTimeout(timeout.compareTo(Duration.ofSeconds(2)) < 0 ? timeout : Duration.ofSeconds(2))
                         .followRedirects(HttpClient.Redirect.NEVER)
-                        .build());
+                        .build(),
+                Optional.empty());
     }
 
     private NodeClient(
-            String name, URI base, ClusterCredentials credentials, Duration timeout, Api api, HttpClient http) {
+            String name,
+            URI base,
+            ClusterCredentials credentials,
+            Duration timeout,
+            Api api,
+            HttpClient http,
+            Optional<RequestLog> log) {
         this.name = name;
         this.base = base;
         this.credentials = credentials;
         this.timeout = timeout;
         this.api = api;
         this.http = http;
+        this.log = log;
     }
 
     /** Returns a client of the same node by another API. It has the same connections, and is closed with this client. */
     public NodeClient by(Api other) {
-        return other == api ? this : new NodeClient(name, base, credentials, timeout, other, http);
+        return other == api ? this : new NodeClient(name, base, credentials, timeout, other, http, log);
     }
 
     /** Returns a client of the same node with another timeout. It has the same connections, and is closed with this client. */
     public NodeClient withTimeout(Duration other) {
-        return new NodeClient(name, base, credentials, other, api, http);
+        return new NodeClient(name, base, credentials, other, api, http, log);
+    }
+
+    /** Returns a client of the same node that notes its requests in a log. It has the same connections, and is closed with this client. */
+    public NodeClient loggingTo(RequestLog requests) {
+        return new NodeClient(name, base, credentials, timeout, api, http, Optional.of(requests));
     }
 
     /** The API by which workloads that know several ask the node. */
@@ -120,7 +135,11 @@ public final class NodeClient implements AutoCloseable {
         headers.forEach(request::header);
         boolean bodiless = method.equals("GET") || method.equals("DELETE");
         request.method(method, bodiless ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
-        return exchange(request.build(), BodyHandlers.ofByteArray(), bytes -> bytes);
+        Optional<RequestLog.Entry> entry =
+                log.map(requests -> requests.begin(name, method + " " + path, headers, body));
+        Reply reply = exchange(request.build(), BodyHandlers.ofByteArray(), bytes -> bytes);
+        entry.ifPresent(sent -> sent.complete(reply));
+        return reply;
     }
 
     /**
@@ -146,18 +165,29 @@ public final class NodeClient implements AutoCloseable {
     /** Opens a stream of server-sent events, which one thread of the executor then reads. Returns nothing if the node does not open it. */
     public Optional<LiveStream> events(String path, Executor reader) {
         HttpRequest request = request(path).timeout(timeout).build();
-        return inTime(http.sendAsync(request, BodyHandlers.ofInputStream()).thenApply(response -> {
-                    LiveStream stream = LiveStream.ofEvents(response.body(), reader);
-                    return Optional.of(stream).filter(open -> response.statusCode() == 200);
-                }))
-                .flatMap(stream -> stream);
+        return logged("GET " + path, "", () -> inTime(
+                        http.sendAsync(request, BodyHandlers.ofInputStream()).thenApply(response -> {
+                            LiveStream stream = LiveStream.ofEvents(response.body(), reader);
+                            return Optional.of(stream).filter(open -> response.statusCode() == 200);
+                        }))
+                .flatMap(stream -> stream));
     }
 
     /** Opens a WebSocket, and sends one message. Returns nothing if the node does not open it. */
     public Optional<LiveStream> socket(String path, String message) {
         URI url = URI.create(base.toString().replaceFirst("(?i)^http", "ws") + path);
-        return inTime(LiveStream.ofSocket(
-                credentials.authorize(http.newWebSocketBuilder().connectTimeout(timeout)), url, message));
+        return logged(
+                "WebSocket " + path,
+                message,
+                () -> inTime(LiveStream.ofSocket(
+                        credentials.authorize(http.newWebSocketBuilder().connectTimeout(timeout)), url, message)));
+    }
+
+    private Optional<LiveStream> logged(String line, String message, Supplier<Optional<LiveStream>> open) {
+        Optional<RequestLog.Entry> entry = log.map(requests -> requests.begin(name, line, Map.of(), message));
+        Optional<LiveStream> stream = open.get();
+        entry.ifPresent(sent -> sent.open(stream));
+        return stream;
     }
 
     private <T> Optional<T> inTime(CompletableFuture<T> opening) {

@@ -1,9 +1,11 @@
 package dev.parley.consistency.report;
 
+import static dev.parley.consistency.report.Html.counted;
+import static dev.parley.consistency.report.Html.row;
+import static dev.parley.consistency.report.Html.section;
 import static dev.parley.consistency.report.Svg.escape;
 
 import dev.parley.consistency.checker.Finding;
-import dev.parley.consistency.checker.Rule;
 import dev.parley.consistency.checker.Validity;
 import dev.parley.consistency.checker.Verdict;
 import dev.parley.consistency.history.History;
@@ -25,7 +27,7 @@ import java.util.stream.Stream;
 
 /** A page about one history that loads nothing else: no script, font or image. */
 public final class HtmlReport {
-    private static final int FINDINGS_SHOWN = 20;
+
     private static final int EVENTS_EMBEDDED = 20_000;
     private static final int ITEMS_SHOWN = 12;
     private static final int VALUE_SHOWN_MAX = 300;
@@ -39,12 +41,16 @@ public final class HtmlReport {
     /**
      * The content of the page.
      *
+     * @param tester the workload or the model, as the beginning of a sentence
+     * @param conditions the faults of a run, as the end of a sentence with a leading space; empty if they are not known
      * @param guarantee what the checker verified, as a clause
      * @param facts name and value of what describes the run
      * @param command the command that runs or checks the same again
      */
     public record Page(
             String title,
+            String tester,
+            String conditions,
             String guarantee,
             Map<String, String> facts,
             String command,
@@ -55,6 +61,8 @@ public final class HtmlReport {
     private final List<Operation> operations;
     private final double seconds;
     private final List<FaultBand> bands;
+    private final FindingSections findingSections;
+    private final RuleCoverage coverage;
     /** The operation that the first violation is about, when there is one. */
     private final Optional<Operation> violation;
 
@@ -67,10 +75,11 @@ public final class HtmlReport {
                         .orElse(0)
                 / 1e9;
         this.bands = FaultBand.of(page.history(), seconds);
+        this.findingSections = new FindingSections(page.history(), operations, bands);
+        this.coverage = new RuleCoverage(page.verdict());
         this.violation = page.verdict().findings().stream()
                 .limit(page.verdict().answer() == Validity.INVALID ? 1 : 0)
-                .flatMap(finding -> finding.lines().stream().limit(1))
-                .flatMap(line -> operations.stream().filter(operation -> operation.line() == line))
+                .flatMap(finding -> findingSections.decisive(finding).stream())
                 .findFirst();
     }
 
@@ -88,13 +97,18 @@ public final class HtmlReport {
                 + "</style></head><body>"
                 + "<header class=\"" + answer + "\"><p class=\"verdict\">" + answer + " <span>" + escape(page.title())
                 + "</span></p><h1>" + escape(headline()) + "</h1><p>" + escape(summary()) + "</p>"
-                + "<p>What was checked: " + escape(page.guarantee()) + ".</p>"
+                + "<p>What was checked: " + escape(page.guarantee()) + "."
+                + (answer == Validity.VALID ? " The verdict says nothing about other guarantees or other faults." : "")
+                + "</p>"
+                + (answer == Validity.INVALID || coverage.gaps().isEmpty()
+                        ? ""
+                        : "<p>" + escape(coverage.gaps()) + "</p>")
                 + "<p class=\"again\">To run it again: <code>" + escape(page.command()) + "</code></p></header><main>"
                 + findings()
-                + section("Over time", legend() + plots.latency() + plots.rate())
+                + section("Over time", Html.LEGEND + plots.latency() + plots.rate())
                 + "<section class=\"columns\"><div><h2>Operations</h2>" + counts() + "</div><div><h2>Faults</h2>"
                 + faults() + "</div></section>"
-                + rules()
+                + coverage.section()
                 + section("The run", facts())
                 + section("History", history())
                 + "</main></body></html>\n";
@@ -108,16 +122,18 @@ public final class HtmlReport {
         }
     }
 
-    private static String section(String title, String content) {
-        return "<section><h2>" + title + "</h2>" + content + "</section>";
-    }
-
     private String headline() {
         return switch (page.verdict().answer()) {
-            case VALID -> "No guarantee was violated";
+            case VALID ->
+                page.tester() + " found no violation in " + counted(successes(), "successful operation")
+                        + page.conditions();
             case INVALID -> Headline.of(page.verdict().findings().getFirst());
             case UNKNOWN -> "This run is inconclusive";
         };
+    }
+
+    private long successes() {
+        return operations.stream().filter(Operation::ok).count();
     }
 
     private String summary() {
@@ -125,10 +141,11 @@ public final class HtmlReport {
                 .map(Finding::sentence)
                 .findFirst()
                 .orElse("");
-        String successes = operations.stream().filter(Operation::ok).count() + " of " + operations.size()
-                + " operations succeeded" + (seconds > 0 ? " in " + Math.round(seconds) + " s." : ".");
+        String successes = successes() + " of " + operations.size() + " operations succeeded"
+                + (seconds > 0 ? " in " + Math.round(seconds) + " s." : ".");
         return switch (page.verdict().answer()) {
-            case VALID -> successes;
+            case VALID ->
+                successes + (bands.isEmpty() ? "" : " The history records " + counted(bands.size(), "fault") + ".");
             case INVALID -> first;
             case UNKNOWN -> successes + " The check found no violation, but could not rule one out. " + first;
         };
@@ -136,35 +153,10 @@ public final class HtmlReport {
 
     private String findings() {
         List<Finding> findings = page.verdict().findings();
-        if (findings.isEmpty()) {
-            return "";
-        }
-        String drawing = violation.isEmpty()
-                ? ""
-                : section(
-                        "The first violation",
-                        "<p>Each row is a client, and each bar is one of its operations from invocation to completion. "
-                                + "The operation outlined in red is impossible, and those outlined in black prove it. "
-                                + "Grey areas are faults. Hover over a bar for its details.</p>" + legend()
-                                + new Timeline(operations, bands).around(findings.getFirst()));
-        String list = findings.stream()
-                .limit(FINDINGS_SHOWN)
-                .map(finding ->
-                        "<li><code>" + escape(finding.kind()) + "</code> " + escape(finding.sentence()) + "</li>")
-                .collect(Collectors.joining("", "<ol>", "</ol>"));
-        int more = findings.size() - FINDINGS_SHOWN;
-        return drawing + section("Findings", list + (more > 0 ? "<p>and " + more + " more</p>" : ""));
-    }
-
-    private static String legend() {
-        return "<p class=\"legend\"><span class=\"key ok\"></span>ok: it happened <span class=\"key fail\"></span>fail: it did not happen "
-                + "<span class=\"key info\"></span>info: it may have happened</p>";
-    }
-
-    private static String row(String cell, Object... cells) {
-        return Stream.of(cells)
-                .map(content -> "<" + cell + ">" + escape(content.toString()))
-                .collect(Collectors.joining("", "<tr>", "</tr>"));
+        return violation
+                        .map(decisive -> findingSections.drawing(findings.getFirst(), decisive))
+                        .orElse("")
+                + findingSections.list(findings);
     }
 
     private String counts() {
@@ -214,22 +206,11 @@ public final class HtmlReport {
                                 "", "<table>" + row("th", "from", "to", "fault", "target", "evidence"), "</table>"));
     }
 
-    private String rules() {
-        StringBuilder rows = new StringBuilder();
-        page.verdict().applications().forEach((kind, count) -> {
-            String promise = Rule.ofKind(kind).map(Rule::promise).orElse(kind);
-            rows.append(row("td", promise, count.asLong(0) == 0 ? "not applied" : count.text()));
-        });
-        return rows.isEmpty()
-                ? ""
-                : section("Rules", "<table>" + row("th", "promise", "times judged") + rows + "</table>");
-    }
-
     private String facts() {
         StringBuilder table = new StringBuilder("<table class=\"facts\">");
         page.facts().forEach((name, value) -> table.append(fact(name, value)));
         page.verdict().facts().forEach((name, value) -> {
-            if (!name.equals(Verdict.RULES)) {
+            if (!name.equals(Verdict.RULES) && !name.equals(Verdict.JUDGED)) {
                 table.append(fact(FACT_LABELS.getOrDefault(name, name.replace('_', ' ')), describe(value)));
             }
         });

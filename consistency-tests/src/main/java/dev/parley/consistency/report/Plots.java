@@ -3,19 +3,22 @@ package dev.parley.consistency.report;
 import dev.parley.consistency.history.Operation;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /** Draws latency and rate over time, with the faults behind them. */
 final class Plots {
     private static final int WIDTH = 1100;
     private static final int HEIGHT = 230;
     private static final int LEFT = 60;
-    private static final int RIGHT = 14;
+    private static final int RIGHT = 20;
     private static final int TOP = 26;
     private static final int BOTTOM = 28;
     private static final int DOTS_MAX = 8_000;
+    private static final double FLOOR_MILLIS = 0.1;
+    private static final double CEILING_MILLIS = 10_000;
 
     /** Where one dot stands for several operations, it must not hide the one that failed or was slow. */
     private static final Comparator<Operation> WORST_LAST = Comparator.comparing(
@@ -39,26 +42,49 @@ final class Plots {
         int every = Math.max(1, operations.size() / DOTS_MAX);
         Svg svg = frame("Latency of " + (every == 1 ? "every operation" : "the worst of every " + every + " operations")
                 + ", in milliseconds, over time");
-        double floor = 0.1;
-        double ceiling = 10_000;
-        for (double ms = 1; ms <= ceiling; ms *= 10) {
-            double y = y(Math.log10(ms / floor) / Math.log10(ceiling / floor));
+        svg.text(LEFT - 6, y(0) + 4, "end", "tick", "≤ 0.1 ms");
+        for (double ms = 1; ms <= CEILING_MILLIS; ms *= 10) {
+            double y = latencyY(ms);
             svg.line(LEFT, y, WIDTH - RIGHT, y, "grid")
                     .text(LEFT - 6, y + 4, "end", "tick", ms < 1000 ? (int) ms + " ms" : (int) (ms / 1000) + " s");
         }
         for (int i = 0; i < operations.size(); i += every) {
-            Operation operation =
-                    Collections.max(operations.subList(i, Math.min(i + every, operations.size())), WORST_LAST);
-            OptionalLong latency = operation.latencyNanos();
-            if (latency.isPresent()) {
-                double ms = Math.clamp(latency.getAsLong() / 1e6, floor, ceiling);
-                svg.dot(
-                        x(operation.invokedNanos() / 1e9),
-                        y(Math.log10(ms / floor) / Math.log10(ceiling / floor)),
-                        "dot " + style(operation));
+            List<Operation> group = operations.subList(i, Math.min(i + every, operations.size()));
+            Operation worst = Collections.max(group, WORST_LAST);
+            if (worst.latencyNanos().isPresent() && !isClipped(worst)) {
+                svg.dot(x(worst.invokedNanos() / 1e9), latencyY(millis(worst)), "dot " + style(worst));
             }
+            group.stream()
+                    .filter(Plots::isClipped)
+                    .max(WORST_LAST)
+                    .ifPresent(slow ->
+                            svg.text(x(slow.invokedNanos() / 1e9), y(1) + 4, "middle", "clipped " + style(slow), "▲"));
+        }
+        DoubleSummaryStatistics clipped = operations.stream()
+                .filter(Plots::isClipped)
+                .mapToDouble(Plots::millis)
+                .summaryStatistics();
+        if (clipped.getCount() > 0) {
+            String note = String.format(
+                    Locale.ROOT,
+                    "▲ above the scale: %s, up to %.1f s",
+                    Html.counted(clipped.getCount(), "operation"),
+                    clipped.getMax() / 1000);
+            svg.text(WIDTH - RIGHT, 15, "end", "label", note);
         }
         return svg.end();
+    }
+
+    private static double millis(Operation operation) {
+        return operation.latencyNanos().orElse(0) / 1e6;
+    }
+
+    private static boolean isClipped(Operation operation) {
+        return millis(operation) > CEILING_MILLIS;
+    }
+
+    private static double latencyY(double millis) {
+        return y(Math.log10(Math.max(millis, FLOOR_MILLIS) / FLOOR_MILLIS) / Math.log10(CEILING_MILLIS / FLOOR_MILLIS));
     }
 
     String rate() {
@@ -74,10 +100,11 @@ final class Plots {
             }
         }
         Svg svg = frame("Operations completed in each second, by outcome");
-        for (int i = 0; i <= 4; i++) {
-            double y = y(i / 4.0);
-            svg.line(LEFT, y, WIDTH - RIGHT, y, "grid")
-                    .text(LEFT - 6, y + 4, "end", "tick", Long.toString(Math.round(most * i / 4)) + "/s");
+        Ticks ticks = Ticks.dividing(most, 5);
+        double top = ticks.ceiling(most);
+        for (Ticks.Tick tick : ticks.between(0, top)) {
+            double y = y(tick.value() / top);
+            svg.line(LEFT, y, WIDTH - RIGHT, y, "grid").text(LEFT - 6, y + 4, "end", "tick", tick.text() + "/s");
         }
         String[] styles = {"ok", "fail", "info"};
         for (int outcome = 0; outcome < 3; outcome++) {
@@ -85,7 +112,7 @@ final class Plots {
             double[] y = new double[buckets];
             for (int b = 0; b < buckets; b++) {
                 x[b] = x((b + 0.5) * width);
-                y[b] = y(counts[outcome][b] / most);
+                y[b] = y(counts[outcome][b] / top);
             }
             svg.path(x, y, "curve " + styles[outcome]);
         }
@@ -111,15 +138,10 @@ final class Plots {
             svg.line(at, TOP, at, HEIGHT - BOTTOM, "moment")
                     .text(right ? at - 5 : at + 5, TOP + 24, right ? "end" : "start", "label", "first violation");
         });
-        int ticks = 10;
-        for (int i = 0; i <= ticks; i++) {
-            double at = seconds * i / ticks;
-            svg.text(
-                    x(at),
-                    HEIGHT - 8,
-                    "middle",
-                    "tick",
-                    seconds < 20 ? String.format(java.util.Locale.ROOT, "%.1f s", at) : Math.round(at) + " s");
+        for (Ticks.Tick tick : Ticks.dividing(seconds, 12).between(0, seconds)) {
+            double at = x(tick.value());
+            svg.line(at, HEIGHT - BOTTOM, at, HEIGHT - BOTTOM + 4, "axis")
+                    .text(at, HEIGHT - 8, "middle", "tick", tick.text() + " s");
         }
         return svg.line(LEFT, HEIGHT - BOTTOM, WIDTH - RIGHT, HEIGHT - BOTTOM, "axis");
     }

@@ -160,7 +160,7 @@ final class Timeline {
         return String.format(Locale.ROOT, "%.2f s", at);
     }
 
-    private static String lane(Operation operation) {
+    static String lane(Operation operation) {
         String node = operation.result().get("node") instanceof Json.Text(String name) ? " at " + name : "";
         return "process " + operation.process() + node;
     }
@@ -172,6 +172,13 @@ final class Timeline {
 
     private static String value(Operation operation) {
         Json value = operation.ok() && !operation.output().isNull() ? operation.output() : operation.input();
+        if (value.get("token") instanceof Json.Int(long token)) {
+            return "token " + token;
+        }
+        // The observations of a probe would fill its bar with JSON, and the findings quote those that matter.
+        if (value.items().stream().anyMatch(item -> item.get("rule") instanceof Json.Text)) {
+            return "";
+        }
         return value.isNull() ? operation.ok() ? "nothing" : "" : HtmlReport.abbreviate(value);
     }
 

@@ -65,8 +65,7 @@ final class FinalState {
                         "",
                         "At revision " + revision + " nodes " + first.getKey() + " and " + node
                                 + " hold different content: "
-                                + first.getValue().difference(content) + ".",
-                        1));
+                                + first.getValue().difference(content) + "."));
             }
         });
         Validity answer = findings.isEmpty() ? Validity.VALID : Validity.INVALID;

@@ -8,6 +8,7 @@ import dev.parley.consistency.history.History;
 import dev.parley.consistency.history.HistoryEvent;
 import dev.parley.consistency.json.Json;
 import dev.parley.consistency.report.HtmlReport;
+import dev.parley.consistency.workload.Workloads;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -86,7 +87,23 @@ public final class RunFiles {
         members.put("kind", Json.of(finding.kind()));
         members.put("key", Json.of(finding.key()));
         members.put("sentence", Json.of(finding.sentence()));
+        members.put(
+                "lines",
+                new Json.Array(finding.lines().stream()
+                        .map(line -> Json.of((long) line))
+                        .toList()));
         return new Json.Obj(members);
+    }
+
+    /** The steps of a soak may inject faults that its plan does not name, and so may the user of a running cluster. */
+    private static String conditions(RunOutcome outcome) {
+        List<String> faults = outcome.plan().faults();
+        if (!faults.isEmpty()) {
+            return ", with the fault" + (faults.size() == 1 ? " " : "s ") + String.join(", ", faults);
+        }
+        boolean hasFaults = outcome.history().faults().stream()
+                .anyMatch(note -> note.fields().has("phase"));
+        return hasFaults ? "" : ", with no recorded fault";
     }
 
     private static HtmlReport.Page page(RunOutcome outcome, String command) {
@@ -103,6 +120,16 @@ public final class RunFiles {
         facts.put("seed", Long.toString(plan.seed()));
         String title = plan.name()
                 + (plan.faults().isEmpty() ? " without faults" : " with " + String.join(", ", plan.faults()));
-        return new HtmlReport.Page(title, outcome.guarantee(), facts, command, outcome.history(), outcome.verdict());
+        String tester =
+                (Workloads.all().containsKey(plan.name()) ? "The workload “" : "The scenario “") + plan.name() + "”";
+        return new HtmlReport.Page(
+                title,
+                tester,
+                conditions(outcome),
+                outcome.guarantee(),
+                facts,
+                command,
+                outcome.history(),
+                outcome.verdict());
     }
 }

@@ -1,7 +1,7 @@
 package dev.parley.consistency.workload;
 
-import dev.parley.consistency.checker.BankChecker;
 import dev.parley.consistency.checker.Checker;
+import dev.parley.consistency.checker.Checkers;
 import dev.parley.consistency.client.NodeClient;
 import dev.parley.consistency.json.Json;
 import java.util.LinkedHashMap;
@@ -109,6 +109,6 @@ final class BankWorkload implements Workload {
 
     @Override
     public Checker checker() {
-        return new BankChecker(ACCOUNTS * OPENING_BALANCE);
+        return Checkers.named("bank", Json.of(ACCOUNTS * OPENING_BALANCE)).orElseThrow();
     }
 }

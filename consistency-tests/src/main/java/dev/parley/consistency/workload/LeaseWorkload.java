@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -22,7 +21,7 @@ import java.util.concurrent.locks.LockSupport;
 final class LeaseWorkload implements Workload {
     static final String GUARANTEE = "keys live exactly as long as their lease";
 
-    private static final long TTL_NANOS = 2_000_000_000L;
+    private static final Duration TTL = Duration.ofSeconds(2);
 
     private final String prefix;
     private final AtomicLong keys = new AtomicLong();
@@ -36,77 +35,88 @@ final class LeaseWorkload implements Workload {
         String key = prefix + keys.incrementAndGet();
         if (random.nextInt(3) == 0) {
             Duration renewAfter = Duration.ofMillis(random.nextInt(900));
-            return new Call("expire", key, Json.NULL, node -> expire(Store.of(node), key + "/", renewAfter));
+            return new Call("expire", key, Json.NULL, node -> expire(node, key + "/", renewAfter));
         }
         return new Call("live", key, Json.NULL, node -> live(node, key, random));
     }
 
     /** Attaches two keys to a lease, renews it once, and waits for its expiry. */
-    private Completion expire(Store store, String keys, Duration renewAfter) {
-        long granted = System.nanoTime();
-        return store.grant(Duration.ofNanos(TTL_NANOS)).then(lease -> {
+    private Completion expire(NodeClient node, String keys, Duration renewAfter) {
+        var life = new LeaseLife(node, TTL);
+        return life.run(lease -> {
             for (String key : List.of(keys + "a", keys + "b")) {
-                Store.Written put = store.put(key, Json.of(1), lease);
+                Store.Written put = life.store().put(key, Json.of(1), lease);
                 if (!put.isDone()) {
                     return Completion.fail(Json.NULL, put.reply());
                 }
             }
             LockSupport.parkNanos(renewAfter.toNanos());
-            long sent = System.nanoTime();
-            long renewed = store.keepAlive(lease) == Store.Renewal.KEPT ? sent : granted;
-            Map<String, Json> result = awaitExpiry(store, keys, renewed);
+            life.renew(lease);
+            Map<String, Json> result = awaitExpiry(life, Store.of(node), keys);
             if (!Json.of(true).equals(result.get("happened"))) {
-                store.revoke(lease);
+                life.store().revoke(lease);
             }
             return Completion.ok(Store.object(result));
         });
     }
 
-    private Map<String, Json> awaitExpiry(Store store, String keys, long renewed) {
+    /** @param health takes the checks of the cluster's health, which would only distract in a report */
+    private Map<String, Json> awaitExpiry(LeaseLife life, Store health, String keys) {
         var isPartlyGone = new AtomicBoolean();
         Map<String, Json> result = HealthyTime.await(() -> {
-            Optional<Integer> left =
-                    store.list(keys).result().map(listing -> listing.items().size());
-            isPartlyGone.compareAndSet(false, left.equals(Optional.of(1)));
-            boolean isDue = System.nanoTime() - renewed > TTL_NANOS;
+            Optional<Integer> left = life.store().list(keys).result().map(listing -> listing.items()
+                    .size());
+            if (left.equals(Optional.of(1))) {
+                isPartlyGone.set(true);
+                life.noteViolation();
+            }
+            boolean isDue = life.age().compareTo(TTL) > 0;
             return Observation.of(
                     left.map(count -> count == 0),
-                    () -> isDue ? HealthyTime.ofCluster(store, prefix + "health") : Observation.UNHEALTHY);
+                    () -> isDue ? HealthyTime.ofCluster(health, prefix + "health") : Observation.UNHEALTHY);
         });
-        result.put("lasted_ms", Json.of(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - renewed)));
-        result.put("ttl_ms", Json.of(TimeUnit.NANOSECONDS.toMillis(TTL_NANOS)));
+        Duration lasted = life.age();
+        boolean hasExpired = Json.of(true).equals(result.get("happened"));
+        if (hasExpired) {
+            life.noteGone();
+        }
+        if (!hasExpired || lasted.compareTo(TTL) < 0) {
+            life.noteViolation();
+        }
+        result.put("lasted_ms", Json.of(lasted.toMillis()));
+        result.put("ttl_ms", Json.of(TTL.toMillis()));
         result.put("partly", Json.of(isPartlyGone.get()));
         return result;
     }
 
     private static Completion live(NodeClient node, String key, Random random) {
-        Store store = Store.of(node);
-        long renewed = System.nanoTime();
-        return store.grant(Duration.ofNanos(TTL_NANOS)).then(lease -> {
-            Store.Written put = store.put(key, Json.of(1), lease);
+        var life = new LeaseLife(node, TTL);
+        return life.run(lease -> {
+            Store.Written put = life.store().put(key, Json.of(1), lease);
             return put.isDone()
-                    ? Completion.ok(Json.of(live(store, key, lease, renewed, random)))
+                    ? Completion.ok(Json.of(live(life, key, lease, random)))
                     : Completion.fail(Json.NULL, put.reply());
         });
     }
 
-    private static String live(Store store, String key, String lease, long granted, Random random) {
-        long renewed = granted;
+    private static String live(LeaseLife life, String key, String lease, Random random) {
+        Store store = life.store();
         for (int round = 0; round < 4; round++) {
             LockSupport.parkNanos(random.nextInt(900) * 1_000_000L);
-            if (isGone(store, key) && System.nanoTime() - renewed < TTL_NANOS) {
+            if ((isGone(store, key) && life.age().compareTo(TTL) < 0)
+                    || (life.renew(lease) == Store.Renewal.GONE && life.age().compareTo(TTL) < 0)) {
+                life.noteGone();
+                life.noteViolation();
                 return "early";
             }
-            long sent = System.nanoTime();
-            Store.Renewal renewal = store.keepAlive(lease);
-            if (renewal == Store.Renewal.GONE && System.nanoTime() - renewed < TTL_NANOS) {
-                return "early";
-            }
-            renewed = renewal == Store.Renewal.KEPT ? sent : renewed;
         }
-        boolean outlived = store.revoke(lease)
-                && store.get(key).result().filter(item -> item.revision() > 0).isPresent();
-        return outlived ? "outlived" : "as-promised";
+        Optional<Store.Item> afterwards = store.revoke(lease) ? store.get(key).result() : Optional.empty();
+        afterwards.ifPresent(item -> life.noteReadAfterRevocation());
+        if (afterwards.filter(item -> item.revision() > 0).isPresent()) {
+            life.noteViolation();
+            return "outlived";
+        }
+        return "as-promised";
     }
 
     private static boolean isGone(Store store, String key) {

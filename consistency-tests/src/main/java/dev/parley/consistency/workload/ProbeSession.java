@@ -5,7 +5,9 @@ import dev.parley.consistency.client.EventStream;
 import dev.parley.consistency.client.LiveStream;
 import dev.parley.consistency.client.NodeClient;
 import dev.parley.consistency.client.Reply;
+import dev.parley.consistency.client.RequestLog;
 import dev.parley.consistency.cluster.Polling;
+import dev.parley.consistency.history.RecordedRequest;
 import dev.parley.consistency.json.Json;
 import dev.parley.consistency.workload.HealthyTime.Observation;
 import java.time.Duration;
@@ -37,16 +39,23 @@ final class ProbeSession implements AutoCloseable {
     private final NodeClient own;
     private final NodeClient other;
     private final Random random;
+    private final RequestLog log = new RequestLog();
+
+    /** The checks of the cluster's health are no part of the script, so their requests are not logged. */
+    private final Store health;
+
     private final List<Json> observations = new ArrayList<>();
     private final List<String> removals = new ArrayList<>();
     private final List<LiveStream> streams = new ArrayList<>();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private boolean hasMissedDeadline;
+    private Optional<Json> requestsUpToViolation = Optional.empty();
 
     ProbeSession(String name, NodeClient own, NodeClient other, Random random) {
         this.name = name;
-        this.own = own;
-        this.other = other;
+        this.own = own.loggingTo(log);
+        this.other = other.loggingTo(log);
+        this.health = Store.of(other);
         this.random = random;
     }
 
@@ -125,6 +134,13 @@ final class ProbeSession implements AutoCloseable {
     /** @param subject names what was seen, as the beginning of a sentence */
     void expect(Rule rule, String subject, Object expected, Object seen) {
         observe(rule, subject, Map.of("expected", Json.of(expected.toString()), "seen", Json.of(seen.toString())));
+        if (!expected.toString().equals(seen.toString())) {
+            noteViolation();
+        }
+    }
+
+    private void noteViolation() {
+        requestsUpToViolation = requestsUpToViolation.or(() -> Optional.of(log.upToViolation()));
     }
 
     /** Sends a write to the other node, which must not apply it. */
@@ -148,14 +164,17 @@ final class ProbeSession implements AutoCloseable {
      */
     void expectEventually(Rule rule, String failure, Supplier<Optional<Boolean>> hasHappened) {
         Map<String, Json> wait = HealthyTime.await(() -> {
-            Observation seen =
-                    Observation.of(hasHappened.get(), () -> HealthyTime.ofCluster(Store.of(other), name + "-health"));
+            Observation seen = Observation.of(hasHappened.get(), () -> HealthyTime.ofCluster(health, name + "-health"));
             boolean isBroken = streams.stream().anyMatch(LiveStream::hasEnded);
             return isBroken && !(seen instanceof Observation.Happened) ? new Observation.Moot() : seen;
         });
         observe(rule, failure, wait);
         hasMissedDeadline = wait.getOrDefault("healthy_ms", Json.NULL).asLong(0) >= Rule.DEADLINE.toMillis();
-        require(Json.of(true).equals(wait.get("happened")), "a wait ended without its result");
+        boolean hasSucceeded = Json.of(true).equals(wait.get("happened"));
+        if (hasMissedDeadline && !hasSucceeded) {
+            noteViolation();
+        }
+        require(hasSucceeded, "a wait ended without its result");
     }
 
     /** Returns a test of the other node's response, for {@link #expectEventually}. */
@@ -233,6 +252,14 @@ final class ProbeSession implements AutoCloseable {
 
     boolean hasMissedDeadline() {
         return hasMissedDeadline;
+    }
+
+    /** Adds what a reader needs to follow a violation: the items' name, the second node and, after a violation, the requests. */
+    Completion explain(Completion completion) {
+        Completion named = completion.with("item", Json.of(name)).with("other", Json.of(other.name()));
+        return requestsUpToViolation
+                .map(requests -> named.with(RecordedRequest.FIELD, requests))
+                .orElse(named);
     }
 
     Json observations() {

@@ -100,7 +100,7 @@ public final class ProbeWorkload implements Workload {
             NodeClient other = others.isEmpty() ? own : others.get(random.nextInt(others.size()));
             String name = prefix + "-" + executions.incrementAndGet();
             try (var session = new ProbeSession(name, own, other, random)) {
-                return execute(probe, session).with("other", Json.of(other.name()));
+                return session.explain(execute(probe, session));
             }
         });
     }

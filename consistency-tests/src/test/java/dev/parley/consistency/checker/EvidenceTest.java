@@ -1,13 +1,23 @@
 package dev.parley.consistency.checker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.consistency.history.History;
 import dev.parley.consistency.history.HistoryEvent.Type;
+import dev.parley.consistency.history.MalformedHistoryException;
 import dev.parley.consistency.json.Json;
 import dev.parley.consistency.json.JsonParser;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 final class EvidenceTest {
     private final HistoryBuilder builder = new HistoryBuilder();
@@ -45,12 +55,103 @@ final class EvidenceTest {
     @Test
     void aFailoverThatTheClientGaveUpOnIsNotJudged() {
         failover("{\"happened\":false,\"healthy_ms\":29999}");
+        assertEquals(Validity.UNKNOWN, check("singletons").answer());
+
+        succeed("owner", "{'token':4}");
         assertEquals(Validity.VALID, check("singletons").answer());
         assertEquals(Map.of("no-failover", Json.of(0)), check("singletons").applications());
 
         failover("{\"happened\":false,\"healthy_ms\":30000}");
         assertEquals(Validity.INVALID, check("singletons").answer());
         assertEquals(Map.of("no-failover", Json.of(1)), check("singletons").applications());
+    }
+
+    static Set<String> models() {
+        return Checkers.all().keySet();
+    }
+
+    /** The model {@code stats} judges any operation that succeeds. */
+    @ParameterizedTest
+    @MethodSource("models")
+    void noModelCallsTheOperationsOfAnotherModelValid(String model) {
+        succeed("ping", "null");
+        succeed("ping", "null");
+
+        assertEquals(model.equals("stats"), isValid(model));
+    }
+
+    @ParameterizedTest
+    @MethodSource("models")
+    void onlyModelsOfRegistersCallTheHistoryOfARegisterValid(String model) {
+        builder.addOperation(0, "write", Json.of(1), Type.OK, Json.of(1));
+        succeed("read", "1");
+
+        assertEquals(
+                Set.of("register", "cas-register", "versioned-register", "stats")
+                        .contains(model),
+                isValid(model));
+    }
+
+    private boolean isValid(String model) {
+        try {
+            return check(model).answer() == Validity.VALID;
+        } catch (MalformedHistoryException refused) {
+            return false;
+        }
+    }
+
+    @Test
+    void fencedWritesNeedATokenWithAWriteOrASecondHold() {
+        succeed("hold", "{'token':4,'revisions':[],'held':{'from':1,'until':2}}");
+        Finding reason = check("fenced-writes").findings().getFirst();
+        assertEquals("no-evidence", reason.kind());
+        assertTrue(reason.sentence().startsWith("No hold has returned a token"), reason::sentence);
+
+        succeed("hold", "{'token':5,'revisions':[],'held':{'from':3,'until':4}}");
+        assertEquals(Validity.VALID, check("fenced-writes").answer());
+        assertEquals(Json.of(1), check("fenced-writes").applications().get("overlapping-holds"));
+    }
+
+    @Test
+    void aLeaseCountsOnlyForTheRulesThatItsResponsesCouldHaveBroken() {
+        live("{'requested':0,'renewed':[]}");
+        assertEquals(Validity.UNKNOWN, check("leases").answer());
+
+        live("{'requested':0,'renewed':[5]}");
+        live("{'requested':0,'renewed':[5],'read_after_revocation':9}");
+        succeed("expire", "{'happened':false,'healthy_ms':0,'partly':false}");
+        assertEquals(
+                json("{'early':2,'outlived':1,'endless':0,'partly-expired':0}").members(),
+                check("leases").applications());
+    }
+
+    @Test
+    void theModelOfProbesListsExactlyTheRulesThatTheProbesTry() throws IOException {
+        Set<String> tried = new TreeSet<>();
+        try (var sources =
+                Files.newDirectoryStream(Path.of("src/main/java/dev/parley/consistency/workload"), "*Probes.java")) {
+            for (Path source : sources) {
+                Pattern.compile("Rule\\.([A-Z_]+)")
+                        .matcher(Files.readString(source))
+                        .results()
+                        .forEach(use -> tried.add(Rule.valueOf(use.group(1)).toString()));
+            }
+        }
+
+        assertEquals(tried, new TreeSet<>(check("probes").applications().keySet()));
+    }
+
+    private void live(String lease) {
+        builder.add(0, Type.INVOKE, "live", "k", Json.NULL);
+        builder.add(0, Type.OK, "live", "k", Json.of("as-promised"), Map.of("lease", json(lease)));
+    }
+
+    private void succeed(String f, String result) {
+        builder.addOperation(0, f, Json.NULL, Type.OK, json(result));
+    }
+
+    private static Json json(String singleQuoted) {
+        return JsonParser.parse(singleQuoted.replace('\'', '"'));
     }
 
     private void failover(String wait) {

@@ -74,6 +74,44 @@ class KnownHistoriesTest {
         }
     }
 
+    @Test
+    void everyViolationNamesLinesOfItsHistory() throws IOException {
+        List<String> withoutLines = new ArrayList<>();
+        for (String file : List.of("cases.json", "by-definition.json", "anomalies.json", "disasters.json")) {
+            for (SmallCases.Judged one : judge(file)) {
+                one.verdict().filter(verdict -> verdict.answer() == Validity.INVALID).stream()
+                        .flatMap(verdict -> verdict.findings().stream())
+                        .filter(finding ->
+                                finding.lines().isEmpty() && !finding.kind().equals("no-evidence"))
+                        .forEach(finding -> withoutLines.add(one.id() + ": " + finding.kind()));
+            }
+        }
+        assertEquals(List.of(), withoutLines);
+    }
+
+    /** The listed cases have no read that could be wrong, or only one id. */
+    @Test
+    void allOtherValidCasesHaveEvidenceForTheirModel() throws IOException {
+        Set<String> withoutEvidence = new TreeSet<>();
+        for (String file : List.of("cases.json", "by-definition.json", "anomalies.json", "disasters.json")) {
+            for (SmallCases.Judged one : judge(file)) {
+                one.verdict()
+                        .filter(verdict -> verdict.answer() == Validity.VALID && !verdict.hasEvidence())
+                        .ifPresent(verdict -> withoutEvidence.add(one.id()));
+            }
+        }
+        assertEquals(
+                Set.of(
+                        "porcupine-set-3",
+                        "knossos-crash",
+                        "queue-possible-enqueue",
+                        "queue-definite-enqueue",
+                        "set-full-empty-history",
+                        "unique-ids-refused-is-none",
+                        "total-queue-unanswered-stayed-away"),
+                withoutEvidence);
+    }
+
     private static Set<String> models(List<SmallCases.Judged> cases, boolean valid) {
         return cases.stream()
                 .filter(one -> valid == (one.verdict().orElseThrow().answer() == Validity.VALID))

@@ -74,6 +74,6 @@ final class MalformedHistoryTest {
     }
 
     private static String granted(String token) {
-        return "{\"process\":0,\"type\":\"ok\",\"f\":\"hold\",\"value\":{\"token\":" + token + "}}";
+        return "{\"process\":0,\"type\":\"ok\",\"f\":\"hold\",\"value\":{\"token\":" + token + ",\"revisions\":[51]}}";
     }
 }

@@ -87,6 +87,13 @@ record PlantedBug(String name, String workload, String kind, Lie lie) {
                     sent.target += sent.body.contains("second") ? "-beside" : "";
                 })),
                 bug(
+                        "a small request passes a large one",
+                        "semaphore",
+                        Rule.QUEUE_ORDER,
+                        request("POST /v1/semaphores/.*", sent -> {
+                            sent.target += sent.body.contains("second") ? "-beside" : "";
+                        })),
+                bug(
                         "the first leader is shown again",
                         "election",
                         Rule.FORMER_LEADER,

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -91,14 +92,18 @@ class PlantedBugTest {
     }
 
     private static Verdict run(String workload, Lie lie, int endpoints, int operations, long seed) throws Exception {
+        return execute(workload, lie, endpoints, operations, seed).verdict();
+    }
+
+    private static RunOutcome execute(String workload, Lie lie, int endpoints, int operations, long seed)
+            throws Exception {
         try (var proxy = new LyingProxy(cluster.machines().getFirst(), lie)) {
             Duration patience = Duration.ofMinutes(2);
             var plan = new Plan(workload, List.of(), patience, CLIENTS, 200, seed, patience, operations);
             List<URI> urls = Collections.nCopies(endpoints, proxy.url());
-            RunOutcome outcome = workload.startsWith(PROBE)
+            return workload.startsWith(PROBE)
                     ? StubRuns.run(urls, plan, prefix -> ProbeWorkload.only(workload.substring(PROBE.length()), prefix))
                     : StubRuns.run(urls, plan);
-            return outcome.verdict();
         }
     }
 
@@ -126,9 +131,43 @@ class PlantedBugTest {
     @ValueSource(
             strings = {"lease", "lock", "election", "semaphore", "config", "resumed-readers", "presence", "probes"})
     void anHonestNodeIsValid(String workload) throws Exception {
-        Verdict verdict = run(workload, Lie.NONE, 2, 3 * OPERATIONS.get(workload), 11);
+        RunOutcome outcome = execute(workload, Lie.NONE, 2, 3 * OPERATIONS.get(workload), 11);
+        Verdict verdict = outcome.verdict();
 
         assertEquals(Validity.VALID, verdict.answer(), () -> verdict.findings().toString());
+        StubRuns.assertHasEvidence(outcome);
+    }
+
+    /** The reports stay below {@code target}, where a developer can look at them. */
+    @ParameterizedTest
+    @CsvSource({
+        "lease, early, POST /v1/leases",
+        "lease, outlived, GET /v1/kv/",
+        "semaphore, queue-order, second",
+        "probes/lease-keys, , /v1/",
+        "probes/election-stream, , /v1/elections/"
+    })
+    void theReportOfAViolationShowsItsRequests(String workload, String kind, String request) throws Exception {
+        PlantedBug bug = PlantedBug.all().stream()
+                .filter(each -> each.workload().equals(workload)
+                        && (kind == null || each.kind().equals(kind)))
+                .findFirst()
+                .orElseThrow();
+        for (int seed = 0; seed < RUNS_MAX; seed++) {
+            RunOutcome outcome = execute(workload, bug.lie(), 1, OPERATIONS.getOrDefault(workload, 2), seed);
+            if (outcome.verdict().answer() == Validity.INVALID) {
+                Path directory = Path.of("target/planted-bugs", workload + "-" + bug.kind());
+                RunFiles.write(directory, outcome, bug.toString());
+                String html = Files.readString(directory.resolve("report.html"));
+                int table = html.indexOf("<table class=\"requests\">");
+                assertTrue(table > 0, () -> "no requests in " + directory);
+                String requests = html.substring(table, html.indexOf("</table>", table));
+                assertTrue(requests.contains(request) && requests.contains("<tr class=\"decisive\">"), requests);
+                assertEquals(workload.equals("lease"), html.contains("has a TTL of 2000 ms, and was requested at"));
+                return;
+            }
+        }
+        throw new AssertionError("no run found " + bug);
     }
 
     @Test

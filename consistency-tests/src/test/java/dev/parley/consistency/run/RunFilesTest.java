@@ -28,6 +28,8 @@ class RunFilesTest {
                 "nothing is lost",
                 Verdict.valid(Map.of("operations", JsonParser.parse("{\"add\":{\"ok\":1,\"fail\":2}}"))));
 
+        assertTrue(html.contains("<h1>The scenario “nothing is lost” found no violation in 1 successful operation,"
+                + " with the fault nothing is lost</h1>"));
         assertTrue(html.contains("What was checked: nothing is lost."));
         assertTrue(html.contains("1 of 3 operations succeeded"));
         assertTrue(html.contains("<td>add (ok: 1, fail: 2)<"));

@@ -71,6 +71,7 @@ class RunTest {
                 .findings()
                 .toString());
         assertTrue(shown.history().events().size() > 200, "too little happened");
+        StubRuns.assertHasEvidence(shown);
     }
 
     @ParameterizedTest

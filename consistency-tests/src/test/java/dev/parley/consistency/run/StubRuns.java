@@ -1,5 +1,8 @@
 package dev.parley.consistency.run;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.parley.consistency.checker.Verdict;
 import dev.parley.consistency.cluster.Endpoints;
 import dev.parley.consistency.workload.Workload;
 import dev.parley.consistency.workload.Workloads;
@@ -25,6 +28,12 @@ final class StubRuns {
 
     static RunOutcome run(List<URI> urls, Plan plan, Function<String, Workload> workload) throws InterruptedException {
         return Runner.execute(new Endpoints(urls), plan, workload, Steps.underFaults(none -> Optional.empty()));
+    }
+
+    /** Without such evidence, {@code consistency check} would say {@code unknown} for the history of a valid run. */
+    static void assertHasEvidence(RunOutcome outcome) {
+        Verdict verdict = outcome.verdict();
+        assertTrue(verdict.hasEvidence(), () -> verdict.facts().toString());
     }
 
     private static Function<String, Workload> workloadOf(Plan plan) {
