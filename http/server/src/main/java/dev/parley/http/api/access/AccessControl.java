@@ -114,6 +114,7 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
             issuers.refreshDueKeys();
         });
         EXPIRY_CHECK.execute(control::endExpired);
+        EXPIRY_CHECK.execute(control::endOrphaned);
         return control;
     }
 
@@ -121,6 +122,20 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
         if (!closed) {
             EXPIRY_CHECK.execute(this::endExpired);
             open.endExpired();
+        }
+    }
+
+    /** Apart from {@link #endExpired}, because this check reads the tables, and a stalled disk must not delay an expiry. */
+    private void endOrphaned() {
+        if (closed) {
+            return;
+        }
+        try {
+            open.endOrphaned();
+        } catch (DamagedTables reported) {
+            // The next check may find the tables replaced.
+        } finally {
+            EXPIRY_CHECK.execute(this::endOrphaned);
         }
     }
 
@@ -338,12 +353,12 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
     /** Without rights it makes no difference who asks, but the audit log names those who say so. */
     private Caller anybody(String address, Object basis, Trail trail, Optional<Proof> proof) {
         proof.ifPresent(known -> trail.by(known.user()));
-        return new Caller("", address, () -> !enforces(), 0, 0, this, basis, trail);
+        return new Caller("", address, () -> !enforces(), 0, 0, "", this, basis, trail);
     }
 
     private Caller caller(Optional<Proof> proof, String address, Object basis, Trail trail) {
         if (proof.isEmpty()) {
-            return new Caller("", address, () -> true, 0, 0, this, basis, trail);
+            return new Caller("", address, () -> true, 0, 0, "", this, basis, trail);
         }
         Proof known = proof.get();
         trail.by(known.user());
@@ -353,6 +368,7 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
                 known.counts(),
                 known.endsAtMillis(),
                 known.expiresAtMillis(),
+                known.instance(),
                 this,
                 basis,
                 trail);

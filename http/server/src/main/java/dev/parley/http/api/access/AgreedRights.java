@@ -32,7 +32,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The rights that the cluster agreed on, as this node has applied them. What was looked up is remembered until one changes. Any thread. */
 final class AgreedRights implements AutoCloseable {
-    /** Also the longest time for which a stream outlasts the instance whose token opened it. */
     private static final Duration FOLLOWED_FOR = Duration.ofMinutes(1);
 
     /** While this node cannot follow the cluster, the last rights that it knew decide, for so long. */

@@ -39,6 +39,11 @@ final class Authenticator {
                     ? 0
                     : endsAtMillis;
         }
+
+        /** Identifies the instance of a process with which this proof ends; empty for other credentials. */
+        String instance() {
+            return credential.startsWith(PROCESS) ? credential : "";
+        }
     }
 
     private static final String TOKEN = "token ";

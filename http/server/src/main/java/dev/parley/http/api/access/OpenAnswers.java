@@ -8,6 +8,8 @@ import dev.parley.http.message.WebSocketSession;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -31,6 +33,9 @@ final class OpenAnswers {
     private final Set<Open> expiring = new ConcurrentSkipListSet<>(
             Comparator.comparingLong((Open open) -> open.caller().expiresAtMillis())
                     .thenComparingLong(Open::id));
+
+    /** The answers that were opened with the token of a process. */
+    private final Set<Open> ofInstances = ConcurrentHashMap.newKeySet();
 
     private final AtomicLong ids = new AtomicLong();
     private final Predicate<Caller> allowed;
@@ -56,10 +61,24 @@ final class OpenAnswers {
         }
     }
 
+    /** As {@link #endForbidden}, for the answers whose instances have ended. Reads the tables once for each instance. */
+    void endOrphaned() {
+        Map<String, Boolean> isRunning = new HashMap<>();
+        for (Open open : ofInstances) {
+            Caller caller = open.caller();
+            if (!isRunning.computeIfAbsent(caller.instance(), instance -> caller.isKnown())) {
+                endIfForbidden(open);
+            }
+        }
+    }
+
     /** @return whether the answer was still open */
     private boolean remove(Open open) {
         if (open.caller().expiresAtMillis() != 0) {
             expiring.remove(open);
+        }
+        if (!open.caller().instance().isEmpty()) {
+            ofInstances.remove(open);
         }
         return all.remove(open);
     }
@@ -81,6 +100,9 @@ final class OpenAnswers {
         all.add(open);
         if (caller.expiresAtMillis() != 0) {
             expiring.add(open);
+        }
+        if (!caller.instance().isEmpty()) {
+            ofInstances.add(open);
         }
         endIfForbidden(open); // the right may have been withdrawn since it was asked for
         return open;

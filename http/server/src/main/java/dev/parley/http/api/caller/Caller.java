@@ -68,6 +68,7 @@ public final class Caller {
     private final BooleanSupplier known;
     private final long endsAtMillis;
     private final long expiresAtMillis;
+    private final String instance;
     private final String address;
     private final Trail trail;
     private final Set<Need> needs = ConcurrentHashMap.newKeySet(2);
@@ -76,7 +77,7 @@ public final class Caller {
     private final Map<Object, Need> held = new ConcurrentHashMap<>();
 
     private Caller(String user, Judge judge) {
-        this(user, "", () -> true, 0, 0, judge, judge.basis(), Trail.NONE);
+        this(user, "", () -> true, 0, 0, "", judge, judge.basis(), Trail.NONE);
     }
 
     /**
@@ -85,6 +86,7 @@ public final class Caller {
      * @param known whether what the user showed still counts
      * @param endsAtMillis when it ends by itself, Unix; 0: never
      * @param expiresAtMillis see {@link #expiresAtMillis}
+     * @param instance see {@link #instance}
      * @param basis that of the judge before it was looked at what the user showed
      * @param trail of the request
      */
@@ -94,10 +96,11 @@ public final class Caller {
             BooleanSupplier known,
             long endsAtMillis,
             long expiresAtMillis,
+            String instance,
             Judge judge,
             Object basis,
             Trail trail) {
-        this(user, address, false, known, endsAtMillis, expiresAtMillis, judge, basis, trail);
+        this(user, address, false, known, endsAtMillis, expiresAtMillis, instance, judge, basis, trail);
     }
 
     private Caller(
@@ -107,6 +110,7 @@ public final class Caller {
             BooleanSupplier known,
             long endsAtMillis,
             long expiresAtMillis,
+            String instance,
             Judge judge,
             Object basis,
             Trail trail) {
@@ -117,13 +121,14 @@ public final class Caller {
         this.known = known;
         this.endsAtMillis = endsAtMillis;
         this.expiresAtMillis = expiresAtMillis;
+        this.instance = instance;
         this.judge = judge;
         this.firstBasis = basis;
     }
 
     /** Somebody who showed a token that counts for nothing. */
     public static Caller mistaken(String address, Judge judge, Trail trail) {
-        return new Caller("", address, true, () -> true, 0, 0, judge, judge.basis(), trail);
+        return new Caller("", address, true, () -> true, 0, 0, "", judge, judge.basis(), trail);
     }
 
     /** What the audit log is told of this caller's request. */
@@ -155,6 +160,11 @@ public final class Caller {
         return expiresAtMillis;
     }
 
+    /** Identifies the instance of a process whose token the caller has shown; empty for other credentials. */
+    public String instance() {
+        return instance;
+    }
+
     /** Reads only the clock, so any thread may call this at any rate. */
     public boolean hasExpired() {
         return expiresAtMillis != 0 && judge.hasPassed(expiresAtMillis);
@@ -169,7 +179,7 @@ public final class Caller {
         // A thread that serves many connections takes only bodies that came with their heads, and must not read tables.
         if (Thread.currentThread().isVirtual()
                 && !user.isEmpty()
-                && (hasExpired() || (judge.basis() != firstBasis && !isKnown()))
+                && (hasExpired() || ((judge.basis() != firstBasis || !instance.isEmpty()) && !isKnown()))
                 && judge.enforces()) {
             throw credentialEnded();
         }
@@ -312,7 +322,7 @@ public final class Caller {
         }
         if (judge.basis() == firstBasis) {
             // The token of a process has no expiry here, but ends with its instance.
-            return endsAtMillis == expiresAtMillis || isKnown();
+            return instance.isEmpty() || isKnown();
         }
         return isKnown()
                 && Stream.concat(needs.stream(), held.values().stream())

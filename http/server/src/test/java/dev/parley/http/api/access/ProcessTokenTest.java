@@ -1,16 +1,27 @@
 package dev.parley.http.api.access;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.ProcessNode;
+import dev.parley.http.server.SseClient;
 import dev.parley.http.server.TestServer;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class ProcessTokenTest {
+    /** Below the minute after which the server checks all streams anyway. */
+    private static final Duration SOON = Duration.ofSeconds(30);
+
     /** As {@link TestServer} signs. */
     private static String bearer(String process, long placement) {
         return "Authorization: Bearer "
@@ -21,6 +32,48 @@ final class ProcessTokenTest {
         server.put("/v1/access/users/" + user, "{\"roles\":[\"" + role + "\"]}");
         HttpReply created = server.post("/v1/access/tokens", "{\"user\":\"" + user + "\"}");
         return "Authorization: Bearer " + created.json().path("token").asText();
+    }
+
+    private static String start(TestServer server, String process, String user) {
+        HttpReply started = server.post("/v1/singletons", "{\"name\":\"" + process + "\",\"kind\":\"cron\"}", user);
+        assertEquals(201, started.status(), started::body);
+        return bearer(process, started.json().path("token").asLong());
+    }
+
+    private static void send(Socket socket, String text) throws IOException {
+        socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Returns whether the server has ended the connection, and otherwise consumes one byte. */
+    private static boolean hasEnded(Socket socket) {
+        try {
+            return socket.getInputStream().read() < 0;
+        } catch (IOException failure) {
+            return failure instanceof SocketException;
+        }
+    }
+
+    @Test
+    void aStreamEndsWithItsInstanceAndNotWithAnother(@TempDir Path output) throws IOException {
+        try (ProcessNode node = new ProcessNode(output)) {
+            node.run();
+            var enforced = new EnforcedServer(node.server());
+            TestServer server = node.server();
+            String app = enforced.user("app", "read key app/*", "write process a.*", "read process a.*");
+            String stopped = start(server, "a.1", app);
+            String running = start(server, "a.2", app);
+            try (Socket ending = server.connect();
+                    SseClient lasting = SseClient.open(server, "/v1/watch?prefix=app/", running)) {
+                send(ending, "GET /v1/watch?prefix=app/ HTTP/1.1\r\nHost: localhost\r\n" + stopped + "\r\n\r\n");
+                assertEquals("HTTP/1.1 200", new String(ending.getInputStream().readNBytes(12), StandardCharsets.UTF_8));
+
+                enforced.done("POST /v1/processes/a.1:stop");
+                await().atMost(SOON).pollInterval(Duration.ofMillis(1)).until(() -> hasEnded(ending));
+
+                enforced.done("PUT /v1/kv/app/later value");
+                assertTrue(lasting.next().data().toString().contains("app/later"));
+            }
+        }
     }
 
     @Test
