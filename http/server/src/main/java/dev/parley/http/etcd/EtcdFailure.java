@@ -1,8 +1,8 @@
 package dev.parley.http.etcd;
 
-import dev.parley.http.api.answer.LimitProblems;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.answer.QuotaAnswers;
+import dev.parley.http.message.LimitProblems;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.store.command.Outcome;

@@ -168,7 +168,7 @@ public final class HeapShare {
         public void require(long more) {
             if (!take(more)) {
                 throw isFree(more)
-                        ? ShortageProblems.of(
+                        ? LimitProblems.of(
                                 ProblemType.QUEUE_FULL, new Shortage(CountedLimit.BODY_BYTES, limit(), true))
                         : full();
             }
@@ -201,7 +201,7 @@ public final class HeapShare {
             Optional<Shortage> shortage = tryClaim(claimant, watchBytes);
             if (shortage.isPresent()) {
                 memory.run();
-                throw ShortageProblems.of(ProblemType.NODE_FULL, shortage.get());
+                throw LimitProblems.of(ProblemType.NODE_FULL, shortage.get());
             }
             Runnable claim = releaseClaim(claimant, watchBytes);
             return () -> {
@@ -337,6 +337,6 @@ public final class HeapShare {
                 ProblemType.NODE_FULL,
                 "This node has reached its limit of connections and watches, which depends on its memory and on its limit"
                         + " of open files. Use another node, or run parley doctor to see which limit to raise.");
-        return ShortageProblems.naming(problem, limit, false);
+        return LimitProblems.naming(problem, limit, false);
     }
 }

@@ -4,9 +4,9 @@ import dev.parley.http.api.cluster.LimitMeters;
 import dev.parley.http.etcd.EtcdFailure;
 import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.JsonObject;
+import dev.parley.http.message.LimitProblems;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.message.ShortageProblems;
 import dev.parley.http.server.ClientEndPoint.Admission;
 import dev.parley.store.data.Claimant;
 import dev.parley.store.data.CountedLimit;
@@ -166,7 +166,7 @@ final class ConnectionAdmission extends Handler.Abstract.NonBlocking {
             shortage = claimRequest(request, requestBytes(request, path, isGrpc), claimant);
         }
         if (shortage.isPresent()) {
-            Problem refusal = ShortageProblems.of(ProblemType.NODE_FULL, shortage.get());
+            Problem refusal = LimitProblems.of(ProblemType.NODE_FULL, shortage.get());
             throw isGrpc ? forGrpc(path, refusal) : refusal;
         }
     }

@@ -26,7 +26,7 @@ final class HeapReserveTest {
             partOf("orders").require(100);
         }
         Problem refused = assertThrows(Problem.class, () -> partOf("orders").require(100));
-        assertTrue(refused.detail().contains("your share of this node's body-bytes"), refused::detail);
+        assertTrue(refused.detail().contains("body-bytes has been reached: the user's own share"), refused::detail);
         assertTrue(partOf("billing").take(50));
         assertTrue(partOf("billing").take(25));
         assertTrue(partOf("ann").take(25));

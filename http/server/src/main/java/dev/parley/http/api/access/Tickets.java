@@ -1,10 +1,10 @@
 package dev.parley.http.api.access;
 
 import dev.parley.http.api.cluster.Signer;
+import dev.parley.http.message.LimitProblems;
 import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.message.ShortageProblems;
 import dev.parley.store.data.Claimant;
 import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.HolderAccount;
@@ -103,7 +103,7 @@ final class Tickets {
             return false;
         }
         holders.tryAdd(RESERVE, claimant, 1).ifPresent(shortage -> {
-            throw ShortageProblems.of(ProblemType.UNAUTHENTICATED, shortage).withHeader("WWW-Authenticate", "Bearer");
+            throw LimitProblems.of(ProblemType.UNAUTHENTICATED, shortage).withHeader("WWW-Authenticate", "Bearer");
         });
         return used.add(ticket);
     }

@@ -4,13 +4,13 @@ import dev.parley.http.message.Answer;
 import dev.parley.http.message.Durations;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.LeaseIds;
+import dev.parley.http.message.LimitProblems;
 import dev.parley.http.message.Percent;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.message.ShortageProblems;
-import dev.parley.store.command.Command;
-import dev.parley.store.command.Command.Precondition;
 import dev.parley.store.command.Command.Precondition.Match;
+import dev.parley.store.command.Command.Precondition;
+import dev.parley.store.command.Command;
 import dev.parley.store.command.ConfigCommand;
 import dev.parley.store.command.HookCommand;
 import dev.parley.store.command.LockCommand;
@@ -382,7 +382,7 @@ public final class Outcomes {
                         "Too many requests are waiting on this node. Try again later. The setting"
                                 + " requests.queue-max limits the number of queued writes.");
             case LEASES_FULL ->
-                ShortageProblems.naming(
+                LimitProblems.naming(
                         Problem.of(
                                 ProblemType.NODE_FULL,
                                 "The cluster has as many leases as fit into this node's memory. Revoke leases, share one lease"
@@ -390,7 +390,7 @@ public final class Outcomes {
                         CountedLimit.LEASES,
                         false);
             case LEASE_SHARE_USED ->
-                ShortageProblems.naming(
+                LimitProblems.naming(
                         Problem.of(
                                 ProblemType.NODE_FULL,
                                 "You have used up your share of the leases that fit into this node's memory, and the rest is"
@@ -439,11 +439,11 @@ public final class Outcomes {
     }
 
     public static Problem limitReached(Shortage shortage) {
-        return limitReached(new Outcome.LimitReached(shortage.limit().text(), shortage.max(), shortage.isOwnShare()));
+        return LimitProblems.of(ProblemType.LIMIT_REACHED, shortage);
     }
 
     public static Problem limitReached(Outcome.LimitReached reached) {
-        return LimitProblems.of(reached);
+        return LimitProblems.of(ProblemType.LIMIT_REACHED, reached);
     }
 
     public static Problem unknown() {

@@ -8,9 +8,9 @@ import dev.parley.http.api.caller.WriteHeaders;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;
+import dev.parley.http.message.LimitProblems;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.message.ShortageProblems;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.Submission;
@@ -185,8 +185,8 @@ public final class ChangeAttempts {
 
     private static Problem withoutRoom(Shortage shortage) {
         return shortage.isOwnShare()
-                ? ShortageProblems.of(ProblemType.QUEUE_FULL, shortage)
-                : ShortageProblems.naming(withoutTurn(Refusal.QUEUE_FULL), shortage.limit(), false);
+                ? LimitProblems.of(ProblemType.QUEUE_FULL, shortage)
+                : LimitProblems.naming(withoutTurn(Refusal.QUEUE_FULL), shortage.limit(), false);
     }
 
     private static Problem withoutTurn(Refusal why) {

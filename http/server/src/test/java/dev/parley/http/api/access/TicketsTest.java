@@ -75,7 +75,7 @@ final class TicketsTest {
             assertTrue(tickets.redeem(tickets.make("orders"), named).isPresent());
         }
         Problem refused = assertThrows(Problem.class, () -> tickets.redeem(tickets.make("orders"), named));
-        assertTrue(refused.detail().contains("your share of this node's used-tickets"), refused::detail);
+        assertTrue(refused.detail().contains("used-tickets has been reached: the user's own share"), refused::detail);
         assertTrue(tickets.redeem(tickets.make("billing"), named).isPresent());
 
         millis.addAndGet(Tickets.VALID_FOR.toMillis());

@@ -1,9 +1,8 @@
-package dev.parley.http.api.answer;
+package dev.parley.http.message;
 
-import dev.parley.http.message.Problem;
-import dev.parley.http.message.ProblemType;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.data.CountedLimit;
+import dev.parley.store.data.Shortage;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -12,15 +11,28 @@ import java.util.stream.Stream;
 public final class LimitProblems {
     private LimitProblems() {}
 
-    static Problem of(Outcome.LimitReached reached) {
+    /** @param type the type with which this limit has always refused */
+    public static Problem of(ProblemType type, Shortage shortage) {
+        return of(type, new Outcome.LimitReached(shortage.limit().text(), shortage.max(), shortage.isOwnShare()));
+    }
+
+    public static Problem of(ProblemType type, Outcome.LimitReached reached) {
         String advice = counted(reached)
                 .map(limit -> " To make room, " + limit.remedy() + ".")
                 .orElse("");
-        return Problem.of(ProblemType.LIMIT_REACHED, "The " + statement(reached) + "." + advice)
-                .with(json -> {
-                    json.name("limit").text(reached.limit());
-                    exhausted(reached).ifPresent(what -> json.name("exhausted").text(what));
-                });
+        return naming(Problem.of(type, "The " + statement(reached) + "." + advice), reached);
+    }
+
+    /** Adds the fields by which a program tells which limit refused, and whether only the caller's own share is used up. */
+    public static Problem naming(Problem problem, CountedLimit limit, boolean isOwnShare) {
+        return naming(problem, new Outcome.LimitReached(limit.text(), limit.max(), isOwnShare));
+    }
+
+    private static Problem naming(Problem problem, Outcome.LimitReached reached) {
+        return problem.with(json -> {
+            json.name("limit").text(reached.limit());
+            exhausted(reached).ifPresent(what -> json.name("exhausted").text(what));
+        });
     }
 
     /** Worded to follow "the". */
