@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.eclipse.jetty.websocket.api.Callback;
 import org.eclipse.jetty.websocket.api.Session;
 import org.slf4j.Logger;
@@ -27,6 +28,12 @@ public final class WebSocketConnection implements Session.Listener.AutoDemanding
     private final Set<WebSocketConnection> open;
     private final AtomicBoolean closing = new AtomicBoolean();
     private final AtomicBoolean ended = new AtomicBoolean();
+
+    /**
+     * What must end before the handler hears of the close: the connection, and the handler's opening while that runs. A revoked
+     * permission closes the connection from another thread, and the handler would never release what it takes afterwards.
+     */
+    private final AtomicInteger unfinished = new AtomicInteger(1);
 
     @SuppressWarnings("NullAway.Init") // Jetty opens a connection before it reports anything else of it.
     private volatile Session session;
@@ -47,8 +54,15 @@ public final class WebSocketConnection implements Session.Listener.AutoDemanding
         opened.setMaxFrameSize(limits.messageBytesMax());
         opened.setIdleTimeout(limits.idleMax());
         session = opened;
+        if (unfinished.getAndUpdate(count -> count == 0 ? 0 : count + 1) == 0) {
+            return;
+        }
         open.add(this);
-        handler.opened(this);
+        try {
+            handler.opened(this);
+        } finally {
+            finishOne();
+        }
     }
 
     @Override
@@ -96,6 +110,12 @@ public final class WebSocketConnection implements Session.Listener.AutoDemanding
 
     private void end() {
         if (ended.compareAndSet(false, true)) {
+            finishOne();
+        }
+    }
+
+    private void finishOne() {
+        if (unfinished.decrementAndGet() == 0) {
             open.remove(this);
             handler.closed();
         }
