@@ -72,6 +72,10 @@ public final class ProcessNode implements AutoCloseable, ProcessService {
         runs = true;
     }
 
+    public void useNewestFormat() {
+        node.useNewestFormat();
+    }
+
     /** Adds a member that announces this ability, and never runs anything. */
     public void addMember(String name, String ability) {
         node.useNewestFormat();

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import dev.parley.http.server.HttpReply;
+import dev.parley.http.server.ProcessNode;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.LeaseCommand;
 import dev.parley.store.command.MemberCommand;
@@ -15,12 +16,14 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class HoldingsResourceTest {
     private static final String HOLDINGS = "/v1/access/users/bob/holdings";
@@ -102,6 +105,44 @@ final class HoldingsResourceTest {
         List.of("leases", "hooks", "group-members", "tokens").forEach(kind -> assertEquals(1, release("kind=" + kind)));
         assertEquals(List.of(), holdings(enforced.root()));
         assertEquals(1, enforced.done("GET /v1/leases").path("items").size());
+    }
+
+    private static void register(EnforcedServer server, String process, String user) {
+        HttpReply reply = server.send("POST /v1/singletons {\"name\":\"" + process + "\",\"kind\":\"cron\"}", user);
+        assertEquals(201, reply.status(), reply::body);
+    }
+
+    private static List<String> processes(EnforcedServer server) {
+        return server.done("GET /v1/processes")
+                .path("items")
+                .valueStream()
+                .map(process -> process.path("name").asText())
+                .toList();
+    }
+
+    @Test
+    void aReleaseOfProcessesSparesThoseOfASuccessorAndOfASimilarName(@TempDir Path output) {
+        try (ProcessNode node = new ProcessNode(output)) {
+            node.run();
+            node.useNewestFormat();
+            var server = new EnforcedServer(node.server());
+            register(server, "bob.old", server.user("bob", BOB));
+            server.done("DELETE /v1/access/users/bob");
+            register(server, "bob.new", server.user("bob", BOB));
+            register(server, "bobby", server.user("bobby", BOB));
+            String release = "DELETE " + HOLDINGS + "?kind=processes";
+
+            assertEquals(403, server.send(release, server.user("helper", "manage access bob")).status());
+            assertEquals(List.of("bob.new", "bob.old", "bobby"), processes(server));
+
+            assertEquals(1, server.done(release + "&deleted=true").path("released").asInt());
+            ProcessNode.await(() -> !processes(server).contains("bob.old"));
+            assertEquals(List.of("bob.new", "bobby"), processes(server));
+
+            assertEquals(1, server.done(release).path("released").asInt());
+            ProcessNode.await(() -> !processes(server).contains("bob.new"));
+            assertEquals(List.of("bobby"), processes(server));
+        }
     }
 
     @Test
