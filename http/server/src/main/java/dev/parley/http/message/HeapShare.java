@@ -168,8 +168,7 @@ public final class HeapShare {
         public void require(long more) {
             if (!take(more)) {
                 throw isFree(more)
-                        ? LimitProblems.of(
-                                ProblemType.QUEUE_FULL, new Shortage(CountedLimit.BODY_BYTES, limit(), true))
+                        ? LimitProblems.of(ProblemType.QUEUE_FULL, new Shortage(CountedLimit.BODY_BYTES, limit(), true))
                         : full();
             }
         }

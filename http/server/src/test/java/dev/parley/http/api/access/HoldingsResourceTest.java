@@ -132,10 +132,14 @@ final class HoldingsResourceTest {
             register(server, "bobby", server.user("bobby", BOB));
             String release = "DELETE " + HOLDINGS + "?kind=processes";
 
-            assertEquals(403, server.send(release, server.user("helper", "manage access bob")).status());
+            assertEquals(
+                    403,
+                    server.send(release, server.user("helper", "manage access bob"))
+                            .status());
             assertEquals(List.of("bob.new", "bob.old", "bobby"), processes(server));
 
-            assertEquals(1, server.done(release + "&deleted=true").path("released").asInt());
+            assertEquals(
+                    1, server.done(release + "&deleted=true").path("released").asInt());
             ProcessNode.await(() -> !processes(server).contains("bob.old"));
             assertEquals(List.of("bob.new", "bobby"), processes(server));
 

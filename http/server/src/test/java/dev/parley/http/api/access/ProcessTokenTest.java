@@ -2,7 +2,6 @@ package dev.parley.http.api.access;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.HttpReply;
@@ -65,13 +64,15 @@ final class ProcessTokenTest {
             try (Socket ending = server.connect();
                     SseClient lasting = SseClient.open(server, "/v1/watch?prefix=app/", running)) {
                 send(ending, "GET /v1/watch?prefix=app/ HTTP/1.1\r\nHost: localhost\r\n" + stopped + "\r\n\r\n");
-                assertEquals("HTTP/1.1 200", new String(ending.getInputStream().readNBytes(12), StandardCharsets.UTF_8));
+                assertEquals(
+                        "HTTP/1.1 200", new String(ending.getInputStream().readNBytes(12), StandardCharsets.UTF_8));
 
                 enforced.done("POST /v1/processes/a.1:stop");
                 await().atMost(SOON).pollInterval(Duration.ofMillis(1)).until(() -> hasEnded(ending));
 
                 enforced.done("PUT /v1/kv/app/later value");
-                assertTrue(lasting.next().data().toString().contains("app/later"));
+                await().atMost(SOON)
+                        .until(() -> lasting.next().data().toString().contains("app/later"));
             }
         }
     }

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
 final class ChatClientLimitTest {
     private static final int MAX = CountedLimit.CHAT_CLIENTS.max();
     private static final String ADMITTED = "admitted";
-    private static final String REFUSED = WebSocketClosing.OVERLOADED + " too many clients: %s of chat-clients is used up";
+    private static final String REFUSED =
+            WebSocketClosing.OVERLOADED + " too many clients: %s of chat-clients is used up";
 
     private static final Caller.Judge JUDGE = new Caller.Judge() {
         @Override
