@@ -280,13 +280,13 @@ final class AccessHandler {
 
     /** While rights are enforced somebody must be able to change them. */
     private static Optional<Outcome> keepsAdministrator(BatchContext run, String without) {
-        boolean others = run.access().mode() != Mode.ENFORCE
-                || users(run).stream().anyMatch(user -> !user.name().equals(without) && isAdministrator(user));
-        boolean isOne = !others
+        // The scan of all users comes last, because every node waits for it, and few changes concern an administrator.
+        boolean isLast = run.access().mode() == Mode.ENFORCE
                 && Access.user(run.map(), without, run.revision())
                         .filter(AccessHandler::isAdministrator)
-                        .isPresent();
-        return isOne
+                        .isPresent()
+                && users(run).stream().noneMatch(user -> !user.name().equals(without) && isAdministrator(user));
+        return isLast
                 ? Optional.of(new Outcome.AccessRefused("No other user has the role root." + noteOnPeople(run)))
                 : Optional.empty();
     }
