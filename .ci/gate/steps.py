@@ -130,6 +130,9 @@ def table(repetitions: bool) -> list[Step]:
         Step("etcd-tests", WITH_ALL, "alone", "a", 90, f"{PROGRAM} .ci/trials/etcd-tests/try", needs=("program",)),
         Step("restarts", WITH_ALL, "alone", "a", 30, f"{SHORT_LIVED} {PROGRAM} .ci/trials/restarts/try", needs=("program",)),
         Step("leaks", WITH_ALL, "alone", "a", 45, f"{PROGRAM} .ci/trials/leaks/try", needs=("program",)),
+        Step("teams", WITH_ALL, "alone", "a", 20, f"{SHORT_LIVED} {PROGRAM} .ci/trials/teams/try", needs=("program",)),
+        Step("teams-upgrade", WITH_ALL, "alone", "a", 20, f"{SHORT_LIVED} {PROGRAM} .ci/trials/teams/try --upgrade-from 7f7f2fdb",
+             needs=("program", "released-jar")),
         Step("aging", WITH_ALL, "alone", "a", 30, "./parley soak --only aging", needs=("jars",)),
         Step("release", WITH_ALL, "alone", "a", 30, ".ci/trials/release/try"),
     ]
