@@ -45,7 +45,7 @@ async def reviews(client: Client, name: str) -> None:
 async def process(client: Client, name: str) -> None:
     """No node has the label, so the process only waits. The events of such processes fill the lists of events and the hooks' backlogs."""
     waiting = {"kind": "heartbeat", "arguments": {"key": f"{client.user.name}/beat"}, "placement": {"labels": ["zone=none"]}}
-    await client.call("POST", "singletons", {"name": name, **waiting})
+    await client.call("PUT", f"processes/{name}", waiting)
 
 
 async def large_response(client: Client, name: str) -> Response:
