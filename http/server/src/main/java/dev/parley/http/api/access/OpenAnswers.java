@@ -66,7 +66,10 @@ final class OpenAnswers {
         Map<String, Boolean> isRunning = new HashMap<>();
         for (Open open : ofInstances) {
             Caller caller = open.caller();
-            if (!isRunning.computeIfAbsent(caller.instance(), instance -> caller.isKnown())) {
+            if (!isRunning.containsKey(caller.instance())) {
+                isRunning.put(caller.instance(), caller.isKnown());
+            }
+            if (Boolean.FALSE.equals(isRunning.get(caller.instance()))) {
                 endIfForbidden(open);
             }
         }
