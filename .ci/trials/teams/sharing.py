@@ -1,6 +1,7 @@
 """One team fills every limit while the others work, and then everybody fills the reserves."""
 
 import asyncio
+import os
 import time
 from collections.abc import Awaitable
 from typing import Any
@@ -36,6 +37,8 @@ class Sharing:
         # The leader also keeps the timers of all leases, so it needs the most memory.
         self.leader = await self.nodes.leader()
         await self.work_beside(looper, teams)
+        if "leases" in self.limits:
+            await self.require_doctor_to_name(looper)
         await self.fill_reserves([team.user for team in teams])
         # A hook that has failed waits for up to a minute, which has passed by now.
         await asyncio.gather(*(self.attempt(team, team.await_alerts(self.receiver)) for team in teams))
@@ -81,6 +84,19 @@ class Sharing:
         unfilled = [gauge for limit in self.limits.values() for gauge in limit.gauges if self.peaks.get(gauge, 0) < 0.85]
         require(not unfilled, f"these limits never became full: {unfilled}; the highest readings were {self.peaks}")
         print(f"{len(teams)} teams worked for {sum(team.rounds for team in teams)} rounds without a failure or a loss")
+
+    async def require_doctor_to_name(self, looper: User) -> None:
+        """SharedLimitsTrialTest checks this for other limits, but cannot fill a heap with leases."""
+        doctor = await asyncio.create_subprocess_exec(
+            *self.program,
+            "doctor",
+            "--endpoint",
+            f"http://127.0.0.1:{self.nodes.ports[self.leader]}",
+            env={**os.environ, "PARLEY_ACCESS_FILE": str(self.nodes.directory / "admin")},
+            stdout=asyncio.subprocess.PIPE,
+        )
+        findings = (await doctor.communicate())[0].decode()
+        require(f" leases; {looper.name} holds " in findings, f"doctor does not name the holder of the leases:\n{findings}")
 
     async def fill_reserves(self, users: list[User]) -> None:
         for name, limit in self.limits.items():
