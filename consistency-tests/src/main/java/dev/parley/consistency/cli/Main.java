@@ -4,11 +4,14 @@ import dev.parley.consistency.client.Api;
 import dev.parley.consistency.cluster.ClusterException;
 import dev.parley.consistency.history.MalformedHistoryException;
 import java.time.Duration;
+import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The command line of the suite. */
 @Command(
@@ -77,6 +80,7 @@ public final class Main implements Runnable {
         line.setExpandAtFiles(false);
         line.registerConverter(Duration.class, new DurationText());
         line.registerConverter(Api.class, ApiOption::named);
+        line.setExecutionStrategy(Main::refuseFalseHelp);
         line.setExitCodeExceptionMapper(Main::exitCode);
         line.setExecutionExceptionHandler((failure, command, parsed) -> {
             if (failure instanceof MalformedHistoryException) {
@@ -96,6 +100,18 @@ public final class Main implements Runnable {
             return Exit.USAGE;
         });
         return line;
+    }
+
+    /** picocli reads {@code -h} out of a word such as {@code -history}, and would report success without having run the command. */
+    private static int refuseFalseHelp(ParseResult parsed) {
+        List<String> unknown = parsed.originalArgs().stream()
+                .takeWhile(word -> !word.equals("--"))
+                .filter(word -> word.matches("-[hV]+[^hV=].*"))
+                .toList();
+        if (!unknown.isEmpty()) {
+            throw new UnmatchedArgumentException(parsed.asCommandLineList().getLast(), unknown);
+        }
+        return new CommandLine.RunLast().execute(parsed);
     }
 
     private static int exitCode(Throwable failure) {

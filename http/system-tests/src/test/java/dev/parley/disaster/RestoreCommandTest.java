@@ -67,12 +67,14 @@ final class RestoreCommandTest {
     void aRestoreNamesTheKeyThatItsSecretsNeed() throws IOException {
         String warning = restore("cdb01ceb", "sealed", "").errors();
         assertTrue(warning.matches("(?s).*secrets need the key [0-9a-f]{12}, which is not in the backup.*"), warning);
-        assertTrue(warning.contains("parley cluster keep the key in config.key in their data directory"), warning);
+        assertTrue(warning.contains("the file that config.key-file names in a node's configuration"), warning);
+        assertTrue(warning.contains("config.key in the data directory of parley dev and parley cluster"), warning);
     }
 
     @Test
     void aRestoreSaysWhatWillStartAndACopyStartsNothing() throws IOException {
         String plain = restore(WITH_TOKENS, "plain", "").output();
+        assertTrue(plain.contains("need --join unless zookeeper.embedded.peers lists them"), plain);
         assertTrue(plain.contains("will call these hooks") && plain.contains("(--copy stops them): beat"), plain);
 
         String copy = restore(WITH_TOKENS, "copy", " --copy").output();

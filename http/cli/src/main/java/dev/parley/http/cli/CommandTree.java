@@ -20,6 +20,7 @@ import dev.parley.http.cli.help.AbsentCommand;
 import dev.parley.http.cli.help.BuildVersion;
 import dev.parley.http.cli.help.CommandHelp;
 import dev.parley.http.cli.help.CompletionCommand;
+import dev.parley.http.cli.help.FalseHelpFlag;
 import dev.parley.http.cli.help.RefusedOption;
 import dev.parley.http.cli.help.UnknownWords;
 import dev.parley.http.cli.hook.HookCommands;
@@ -119,7 +120,7 @@ public final class CommandTree {
                 .setAbbreviatedOptionsAllowed(false)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExecutionStrategy(this::execute)
-                .setParameterExceptionHandler((wrong, arguments) -> usage(wrong, OutputForm.isJson(List.of(arguments))))
+                .setParameterExceptionHandler((wrong, arguments) -> unparsed(wrong, List.of(arguments)))
                 .setExecutionExceptionHandler((failure, line, result) -> failed(failure, result));
     }
 
@@ -235,7 +236,16 @@ public final class CommandTree {
         if (isCommand && !command.subcommands().isEmpty()) {
             return usage(new UnmatchedArgumentException(command.commandLine(), unknown), false);
         }
-        ProgramArguments.warnings(last).forEach(warning -> terminal.err().println("parley: " + warning));
+        List<String> words = parsed.originalArgs();
+        try {
+            ProgramArguments.warnings(last).forEach(warning -> terminal.err().println("parley: " + warning));
+        } catch (ParameterException takenFromProgram) {
+            return usage(takenFromProgram, OutputForm.isJson(words));
+        }
+        Optional<ParameterException> falseHelp = FalseHelpFlag.find(root, words);
+        if (falseHelp.isPresent()) {
+            return usage(falseHelp.get(), OutputForm.isJson(words));
+        }
         if (last.hasMatchedOption(CommandHelp.ALL)) {
             command.commandLine().usage(terminal.rawOut());
             return ExitCode.OK;
@@ -273,6 +283,11 @@ public final class CommandTree {
         return ExitCode.OK;
     }
 
+    /** picocli reads {@code -host} as {@code -h -o st}, and would blame the output format. */
+    private int unparsed(ParameterException wrong, List<String> words) {
+        return usage(FalseHelpFlag.find(root, words).orElse(wrong), OutputForm.isJson(words));
+    }
+
     private int usage(ParameterException wrong, boolean isJson) {
         CommandSpec command = wrong.getCommandLine().getCommandSpec();
         CommandExit.failed(terminal, new CommandFailure(ExitCode.USAGE, sentence(wrong)), isJson);
@@ -289,9 +304,12 @@ public final class CommandTree {
             return UnknownWords.explain(command, unmatched.getUnmatched().getFirst());
         }
         List<String> unknown = wrong.getCommandLine().getUnmatchedArguments();
-        return wrong instanceof MissingParameterException && !unknown.isEmpty()
-                ? UnknownWords.explain(command, unknown.getFirst())
-                : firstLine(wrong);
+        if (!(wrong instanceof MissingParameterException)) {
+            return firstLine(wrong);
+        }
+        return unknown.isEmpty()
+                ? firstLine(wrong) + UnknownWords.missingArgumentHint(command)
+                : UnknownWords.explain(command, unknown.getFirst());
     }
 
     private int failed(Exception failure, ParseResult parsed) {

@@ -6,13 +6,16 @@ import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.output.Listing;
+import dev.parley.http.cli.shared.request.HoldingsRequest;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.Confirmation;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.message.Percent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -21,18 +24,6 @@ final class HoldingCommands {
     private static final List<String> KINDS = List.of("leases", "tokens", "processes", "hooks", "group-members");
 
     private HoldingCommands() {}
-
-    private static String path(String user) {
-        return "/v1/access/users/" + Percent.encodeName(user) + "/holdings";
-    }
-
-    /** A mistyped name would otherwise look like a user who holds nothing. */
-    private static void requireKnown(JsonNode listing, String user) {
-        if (!listing.path("exists").asBoolean() && listing.path("holdings").isEmpty()) {
-            throw new CommandFailure(
-                    ExitCode.FAILED, "there is no user " + user + ", and no deleted user of that name holds anything");
-        }
-    }
 
     @Command(
             name = "holdings",
@@ -44,9 +35,8 @@ final class HoldingCommands {
 
         @Override
         public void run() {
-            NodeAnswer answer = get(path(user));
+            NodeAnswer answer = HoldingsRequest.requireKnown(this, user);
             JsonNode listing = answer.json();
-            requireKnown(listing, user);
             print(answer, "holdings", Listing.table(ListHoldings::line, "kind", "count", "owner", "names"));
             if (listing.path("holdings").valueStream().anyMatch(ListHoldings::isLeases)) {
                 report("to see the leases with their keys and locks: parley lease list --owner " + user);
@@ -67,8 +57,11 @@ final class HoldingCommands {
             name = "release",
             description = "Ends everything of the given kinds that a user holds, including what deleted users of that"
                     + " name have left. Ending a lease deletes its keys and releases its locks. If the command is"
-                    + " interrupted, run it again.")
+                    + " interrupted, run it again. To end your own tokens from a script, you must add --yes.")
     static final class Release extends AskingCommand {
+        private static final String OWN_TOKENS = "this ends your own tokens and can lock you out; if no administrator"
+                + " can sign in afterwards, run parley admin on a node's machine";
+
         @Parameters(index = "0", paramLabel = "<user>", description = "The name of the user.")
         String user = "";
 
@@ -84,16 +77,20 @@ final class HoldingCommands {
                 description = "End only what deleted users of this name have left, and spare the current user.")
         boolean isOnlyDeleted;
 
+        @Mixin
+        Confirmation confirmation = new Confirmation();
+
         private long changed;
 
         @Override
         public void run() {
             for (String kind : kinds) {
                 if (!KINDS.contains(kind)) {
-                    throw usageError("<kind> must be one of " + String.join(", ", KINDS) + ", but was " + kind);
+                    throw usageError("<kind> must be one of " + String.join(", ", KINDS) + ", but was " + kind
+                            + (kind.matches("locks?") ? "; to free the user's locks, release leases" : ""));
                 }
             }
-            requireKnown(get(path(user)).json(), user);
+            confirm(HoldingsRequest.requireKnown(this, user).json());
             ObjectNode result = Endpoint.JSON.createObjectNode().put("user", user);
             ObjectNode released = result.putObject("released");
             // Tokens go last, because they may include the one with which this command authenticates.
@@ -114,8 +111,39 @@ final class HoldingCommands {
             print(result, "released " + counts);
         }
 
+        private void confirm(JsonNode listing) {
+            List<JsonNode> ending = listing.path("holdings")
+                    .valueStream()
+                    .filter(holding -> kinds.contains(holding.path("kind").asText()))
+                    .filter(holding ->
+                            !isOnlyDeleted || !holding.path("owner").asText().equals(user))
+                    .toList();
+            if (ending.isEmpty()) {
+                return;
+            }
+            List<String> preview =
+                    new ArrayList<>(ending.stream().map(Release::describe).toList());
+            boolean endsTokens = ending.stream()
+                    .anyMatch(holding -> holding.path("kind").asText().equals("tokens"));
+            if (endsTokens && get("/v1/access").json().path("user").asText().equals(user)) {
+                confirmation.refuseUnattended(terminal, OWN_TOKENS);
+                preview.add("warning: " + OWN_TOKENS);
+            }
+            long count = ending.stream()
+                    .mapToLong(holding -> holding.path("count").asLong())
+                    .sum();
+            confirmation.require(terminal, () -> preview, "End " + count + (count == 1 ? " item?" : " items?"));
+        }
+
+        private static String describe(JsonNode holding) {
+            String kind = holding.path("kind").asText();
+            return kind + " of " + holding.path("owner").asText() + ": "
+                    + holding.path("count").asLong()
+                    + (kind.equals("leases") ? " (their keys are deleted, and their locks are released)" : "");
+        }
+
         private long release(String kind) {
-            String first = path(user) + "?kind=" + kind + (isOnlyDeleted ? "&deleted=true" : "");
+            String first = HoldingsRequest.path(user) + "?kind=" + kind + (isOnlyDeleted ? "&deleted=true" : "");
             long count = 0;
             JsonNode page = delete(first).json();
             while (true) {

@@ -71,7 +71,7 @@ public final class RecoverCommand extends PrintingCommand {
             lines.add("the revisions after " + recovered.confirmedRevision()
                     + " are unconfirmed: the lost nodes may have assigned them to other writes");
         }
-        lines.add("start this node first, and then join the other nodes with empty data directories");
+        lines.add(RestoreCommand.START_ORDER);
         return lines;
     }
 

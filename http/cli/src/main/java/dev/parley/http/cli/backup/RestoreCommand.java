@@ -36,6 +36,10 @@ import picocli.CommandLine.Parameters;
         description = "Restores a backup into the data directory of a new cluster's first node. The backup is"
                 + " verified before anything is written.")
 public final class RestoreCommand extends PrintingCommand {
+    /** The next steps after a restore or a recovery. Neither command reads the configuration of the nodes. */
+    static final String START_ORDER = "start this node first, and then the other nodes with empty data directories;"
+            + " those need --join unless zookeeper.embedded.peers lists them or ZooKeeper is external";
+
     /** The archive is verified, and then copied. */
     private static final int TIMES_READ = 2;
 
@@ -131,7 +135,7 @@ public final class RestoreCommand extends PrintingCommand {
                 + restored.contents().cluster() + " into " + data);
         lines.add("cluster " + restored.cluster() + " begins at revision "
                 + summary.jump().to()
-                + "; start this node first, and then join the other nodes with empty data directories");
+                + "; " + START_ORDER);
         if (!summary.hooks().isEmpty()) {
             lines.add((isCopy ? "removed these hooks: " : "the cluster will call these hooks (--copy removes them): ")
                     + names(summary.hooks()));

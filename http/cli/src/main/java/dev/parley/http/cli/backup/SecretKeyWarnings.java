@@ -33,7 +33,7 @@ public final class SecretKeyWarnings {
         List<String> keys =
                 health.at("/secrets/keys").valueStream().map(JsonNode::asText).toList();
         return Stream.concat(
-                        needing(keys, "keep a copy of config.key-file").stream(),
+                        needing(keys, "keep a copy of the key file").stream(),
                         SecretsCheck.ofNode("the node", health).map(Diagnosis::what).stream())
                 .toList();
     }
@@ -48,14 +48,13 @@ public final class SecretKeyWarnings {
         } catch (StoreFailure unreadable) {
             return List.of("the restored secrets could not be checked: " + unreadable.getMessage());
         }
-        return needing(keys, "a node cannot open the secrets unless its config.key-file contains that key");
+        return needing(keys, "before you start a node, make sure that its key file contains that key");
     }
 
     private static List<String> needing(Collection<String> keys, String advice) {
         return keys.isEmpty()
                 ? List.of()
                 : List.of("the stored secrets need the key " + String.join(" and ", keys)
-                        + ", which is not in the backup; " + advice + ". " + SecretsCheck.LOCAL_KEY_FILE
-                        + "; copy that file to a restored directory before you start it.");
+                        + ", which is not in the backup; " + advice + ". " + SecretsCheck.KEY_FILE + ".");
     }
 }

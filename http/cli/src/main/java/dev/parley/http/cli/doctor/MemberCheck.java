@@ -185,6 +185,13 @@ final class MemberCheck {
                 what, isMember ? "start it, or " + replacement + " && parley members remove " + id : replacement);
     }
 
+    /** After a restore or a recovery, the listed nodes are no members until they start, and the status does not name them. */
+    private String unlessListed(String addition) {
+        return voters.isObject()
+                ? "if zookeeper.embedded.peers lists further nodes, start those without --join; otherwise " + addition
+                : addition;
+    }
+
     private int spareMembers() {
         return running.size() - Members.storesToTrim(members.size());
     }
@@ -193,8 +200,8 @@ final class MemberCheck {
         if (members.size() == 1) {
             return Diagnosis.warning(
                     "the cluster has only one node, so the data is not replicated",
-                    "add two nodes with --join" + (voters.isObject() ? " and promote them" : "")
-                            + ", or take regular backups: parley backup");
+                    unlessListed("add two nodes with --join" + (voters.isObject() ? " and promote them" : "")
+                            + ", or take regular backups: parley backup"));
         }
         if (spareMembers() > 0) {
             return Diagnosis.ok(running.size() + " nodes are running");
@@ -206,7 +213,7 @@ final class MemberCheck {
         String effect = "the configuration cannot be changed, and all writes stop when the log is full";
         String remedy;
         if (running.size() == members.size()) {
-            remedy = "add a node with --join";
+            remedy = unlessListed("add a node with --join");
         } else if (running.size() + cutOff.size() == members.size()) {
             remedy = RECONNECT;
         } else {
@@ -237,7 +244,8 @@ final class MemberCheck {
             return cutOff.equals(missingVoters) ? RECONNECT : "start or replace the missing voters, as advised above";
         }
         return standbys.isEmpty()
-                ? "keep three or five voters; add a node with --join and run: parley members promote <new>"
+                ? "keep three or five voters; "
+                        + unlessListed("add a node with --join and run: parley members promote <new>")
                 : "keep three or five voters; to add one, run: parley members promote " + standbys.getFirst();
     }
 

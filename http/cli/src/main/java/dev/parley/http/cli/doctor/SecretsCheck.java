@@ -9,9 +9,9 @@ import java.util.stream.Collectors;
 
 /** Checks that every ready member can open the stored secrets. Each node has its own key file, so each one is asked. */
 public final class SecretsCheck {
-    /** A user of these commands has never set {@code config.key-file}. */
-    public static final String LOCAL_KEY_FILE =
-            "The commands parley dev and parley cluster keep the key in config.key in their data directory";
+    /** A user of {@code parley dev} or {@code parley cluster} has never set {@code config.key-file}. */
+    public static final String KEY_FILE = "The key file is the file that config.key-file names in a node's"
+            + " configuration, or config.key in the data directory of parley dev and parley cluster";
 
     private SecretsCheck() {}
 
@@ -49,6 +49,6 @@ public final class SecretsCheck {
                         : Diagnosis.error(
                                 what + ", because it lacks the key " + missing,
                                 "add the key to its config.key-file and restart the node; parley config secrets lists the secrets. "
-                                        + LOCAL_KEY_FILE));
+                                        + KEY_FILE));
     }
 }

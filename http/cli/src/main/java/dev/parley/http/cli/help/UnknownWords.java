@@ -17,6 +17,8 @@ import picocli.CommandLine.Model.OptionSpec;
 public final class UnknownWords {
     private static final String LIST_KEYS = "to list keys, run: parley kv ls <prefix>";
     private static final String EXPIRE = "to let a key expire, run: parley kv put <key> <value> --ttl 30s";
+    private static final String SET_PASSWORD = "to set a user's password, edit the user in the console at /console/,"
+            + " or send {\"password\": \"<password>\"} with PUT /v1/access/users/<user>";
 
     private UnknownWords() {}
 
@@ -28,6 +30,18 @@ public final class UnknownWords {
         return command.subcommands().isEmpty()
                 ? "unexpected argument " + given + argumentHint(command, given.toLowerCase(Locale.ROOT))
                 : "unknown command " + given + commandHint(command, given.toLowerCase(Locale.ROOT));
+    }
+
+    /** {@code parley lock} reads a subcommand of {@code parley locks} as the name of a lock, and then lacks its program. */
+    public static String missingArgumentHint(CommandSpec command) {
+        if (!command.qualifiedName().equals("parley lock")) {
+            return "";
+        }
+        return command.positionalParameters().getFirst().originalStringValues().stream()
+                .filter(List.of("list", "ls", "show", "acquire", "release")::contains)
+                .findFirst()
+                .map(name -> "; did you mean parley locks " + name + "?")
+                .orElse("");
     }
 
     private static String flagHint(CommandSpec command, String flag) {
@@ -59,6 +73,9 @@ public final class UnknownWords {
     private static Optional<String> flagAdvice(CommandSpec command, String name) {
         if (command.findOption("--" + name) != null) {
             return Optional.empty();
+        }
+        if (command.qualifiedName().equals("parley user put") && name.contains("passw")) {
+            return Optional.of(SET_PASSWORD);
         }
         boolean isGet = command.qualifiedName().equals("parley kv get");
         return switch (name) {
@@ -173,6 +190,7 @@ public final class UnknownWords {
                     case "singleton", "singletons", "cron", "job", "jobs" ->
                         "singletons and cron jobs are processes, see: parley process --help";
                     case "whoami" -> "to see your user name, run: parley access show";
+                    case "passwd", "password", "user passwd", "user password" -> SET_PASSWORD;
                     case "set_cluster_wide", "set-cluster-wide" ->
                         "to change a setting on all nodes, run: parley config set";
                     case "chat" ->

@@ -6,13 +6,13 @@ import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.output.Listing;
+import dev.parley.http.cli.shared.request.HoldingsRequest;
 import dev.parley.http.cli.shared.request.PagedListing;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.OneLine;
 import dev.parley.http.cli.shared.terminal.VerdictCommand;
 import dev.parley.http.message.Percent;
 import java.time.Duration;
-import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -55,6 +55,8 @@ public final class LeaseCommands {
             aliases = "ls",
             description = "Lists the leases, oldest first, with their id and time to live.")
     static final class ListLeases extends AskingCommand {
+        private static final String PATH = "/v1/leases?limit=1000";
+
         @Option(
                 names = "--owner",
                 paramLabel = "<user>",
@@ -64,14 +66,41 @@ public final class LeaseCommands {
 
         @Override
         public void run() {
-            Function<JsonNode, String> line =
-                    lease -> lease.path("id").asText() + " " + lease.path("ttl").asText();
-            boolean isByOwner = hasOption("--owner");
-            Listing leases = isByOwner
-                    ? Listing.table(line, "id", "ttl", "remaining", "owner", "keys", "locks")
-                    : Listing.table(line, "id", "ttl", "remaining");
-            String filter = isByOwner ? "&owner=" + Percent.encode(owner) : "";
-            PagedListing.read(this, "/v1/leases?limit=1000" + filter, items -> print(items, leases));
+            if (hasOption("--owner")) {
+                listByOwner();
+                return;
+            }
+            // A table in a pipe keeps its released columns.
+            Listing leases = terminal.isOutTerminal()
+                    ? Listing.table(ListLeases::line, "id", "ttl", "remaining", "owner")
+                    : Listing.table(ListLeases::line, "id", "ttl", "remaining");
+            PagedListing.read(this, PATH, items -> print(items, leases));
+        }
+
+        private void listByOwner() {
+            Listing leases = Listing.table(
+                    lease -> line(lease) + names(lease, "keys") + names(lease, "locks"),
+                    "id",
+                    "ttl",
+                    "remaining",
+                    "owner",
+                    "keys",
+                    "locks");
+            PagedListing.read(this, PATH + "&owner=" + Percent.encode(owner), items -> {
+                if (items.isEmpty()) {
+                    HoldingsRequest.requireKnown(this, owner);
+                }
+                print(items, leases);
+            });
+        }
+
+        private static String line(JsonNode lease) {
+            return lease.path("id").asText() + " " + lease.path("ttl").asText();
+        }
+
+        /** The names are a JSON array, because a key can contain spaces and commas. */
+        private static String names(JsonNode lease, String field) {
+            return " " + field + "=" + (lease.has(field) ? lease.path(field).toString() : "[]");
         }
     }
 

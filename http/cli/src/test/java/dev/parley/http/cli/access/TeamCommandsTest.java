@@ -17,9 +17,9 @@ import dev.parley.store.command.RecordHookResult;
 import dev.parley.store.command.Submission;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.ClusterEvents;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,24 +60,33 @@ final class TeamCommandsTest {
         server.close();
     }
 
+    private String atTerminal(boolean succeeds, String typed, String line) {
+        return run(succeeds, "admin", StreamKind.TERMINAL, typed, List.of(line.split(" ")));
+    }
+
     private String as(String user, String... words) {
         return run(true, user, words);
     }
 
-    /** Returns standard output and standard error together. */
     private String run(boolean succeeds, String user, String... words) {
+        return run(succeeds, user, StreamKind.OTHER, "", List.of(words));
+    }
+
+    /** Returns standard output and standard error together. */
+    private String run(boolean succeeds, String user, StreamKind kind, String input, List<String> words) {
         Map<String, String> environment = new HashMap<>(Map.of("PARLEY_ENDPOINT", "127.0.0.1:" + server.port()));
         if (!user.isEmpty()) {
             environment.put("PARLEY_ACCESS_FILE", directory.resolve(user).toString());
         }
         var printed = new ByteArrayOutputStream();
         var terminal = Terminal.of(
-                InputStream.nullInputStream(),
-                StreamKind.OTHER,
-                new StandardOutput(printed, StreamKind.OTHER),
+                new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
+                kind,
+                new StandardOutput(printed, kind),
                 printed,
+                kind,
                 environment);
-        assertEquals(succeeds, Main.run(List.of(words), terminal) == ExitCode.OK, printed::toString);
+        assertEquals(succeeds, Main.run(words, terminal) == ExitCode.OK, printed::toString);
         return printed.toString(StandardCharsets.UTF_8);
     }
 
@@ -270,5 +279,56 @@ final class TeamCommandsTest {
         assertTrue(
                 as("admin", "user", "release", "leaky", "leases", "--deleted").contains("released leases: 1"));
         run(false, "admin", "kv", "get", "leaky/a");
+    }
+
+    @Test
+    void aReleaseAtATerminalAsksFirst() {
+        as("admin", "kv", "put", "leased/a", "1", "--ttl", "1h");
+        assertFalse(atTerminal(true, "", "user release admin leases --deleted").contains("[y/N]"));
+
+        String declined = atTerminal(false, "n\n", "user release admin leases");
+        assertContains("leases of admin: 1 (their keys are deleted, and their locks are released)", declined);
+        assertContains("End 1 item? [y/N]", declined);
+        assertFalse(declined.contains("your own tokens"), declined);
+        as("admin", "kv", "get", "leased/a");
+
+        assertContains("released leases: 1", atTerminal(true, "y\n", "user release admin leases"));
+        run(false, "admin", "kv", "get", "leased/a");
+    }
+
+    @Test
+    void endingTheCallersOwnTokensNeedsAConfirmationEvenInAScript() {
+        assertContains("parley admin", atTerminal(false, "\n", "user release admin tokens"));
+        assertContains("add --yes", run(false, "admin", "user", "release", "admin", "tokens"));
+        assertContains("released tokens: 0", as("admin", "user", "release", "admin", "tokens", "--deleted"));
+        assertContains("released tokens: 1", as("admin", "user", "release", "developer", "tokens"));
+
+        assertContains("released tokens: 1", as("admin", "user", "release", "admin", "tokens", "--yes"));
+        run(false, "admin", "user", "list");
+    }
+
+    @Test
+    void theCommentOfAReleaseReachesTheLedger() throws IOException {
+        as("admin", "user", "release", "developer", "tokens", "--comment", "lost laptop");
+
+        String token = Files.readString(directory.resolve("admin")).strip();
+        assertContains(
+                "lost laptop",
+                server.get("/v1/ledgers/parley.audit/entries", token).body());
+    }
+
+    @Test
+    void leasesAreListedWithTheirOwnerKeysAndLocks() {
+        String lease = as("admin", "lease", "grant", "1h").strip();
+        as("admin", "kv", "put", "leased/a b", "1", "--lease", lease);
+        assertEquals(lease + " 1h keys=[\"leased/a b\"] locks=[]\n", as("admin", "lease", "list", "--owner", "admin"));
+        as("admin", "locks", "acquire", "printer", "--lease", lease);
+        assertContains("printer\"]", as("admin", "lease", "list", "--owner", "admin"));
+
+        assertEquals("", as("admin", "lease", "list", "--owner", "developer"));
+        assertContains("there is no user amdin", run(false, "admin", "lease", "list", "--owner", "amdin"));
+        assertContains("admin", atTerminal(true, "", "lease list"));
+        assertEquals(lease + " 1h\n", as("admin", "lease", "list"));
+        assertFalse(as("admin", "lease", "list", "--output", "table").contains("OWNER"));
     }
 }

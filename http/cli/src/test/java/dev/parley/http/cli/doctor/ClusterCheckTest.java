@@ -184,6 +184,8 @@ final class ClusterCheckTest {
             VVvM    | true  | false | replace n3 n4 && parley members remove n3 | --join
             VVVvvM  | true  | false | replace n5 <new>                          | replace n5 n6
             VMM     | true  | false | promote n2                                | --join
+            V       | true  | false | without --join; otherwise add two nodes   | may fail
+            VV      | true  | false | without --join; otherwise add a node      | voters; add a node
             Vvvm    | false | true  | recover --new-log                         | parley members
             VVv     | false | true  | ZooKeeper ports                           | recover
             VVV     | false | true  | enough nodes are running                  | may fail

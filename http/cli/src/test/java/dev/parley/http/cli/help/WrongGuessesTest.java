@@ -89,6 +89,18 @@ final class WrongGuessesTest {
         agent -dev                       | parley dev
         services register                | parley service list
         service register                 | --keep-alive
+        kv put -http-addr=a:1 z 1        | unknown flag -http-addr; use --endpoint host:port
+        -http-addr=a:1 kv put z 1        | unknown flag -http-addr; use --endpoint host:port
+        kv get -host a z                 | unknown flag -host; use --endpoint host:port
+        kv put z -hello                  | unknown flag -hello
+        kv -help                         | did you mean --help?
+        config set -yhx a 1              | unknown flag -yhx
+        -Verbose status                  | unknown flag -Verbose
+        lock -http-addr=a:1 a -- true    | unknown flag -http-addr
+        user passwd blue                 | PUT /v1/access/users/<user>
+        user put blue --password x       | PUT /v1/access/users/<user>
+        user release red locks           | to free the user's locks, release leases
+        lock list                        | did you mean parley locks list?
         ap                               | did you mean service?
         """)
     void anUnknownWordPointsOnward(String line, String advice) {
@@ -140,6 +152,32 @@ final class WrongGuessesTest {
                 run(atTerminal.err().replaceFirst("(?s).*try: parley ", "").strip(), StreamKind.OTHER);
         assertEquals(ExitCode.OK, advised.exitCode(), advised::err);
         assertFalse(advised.out().isEmpty());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "-h",
+                "-hV",
+                "kv put -h z 1",
+                "kv put z 1 --ttl 1m -h",
+                "kv get -ho json",
+                "kv get -hojson",
+                "config set -yh",
+                "config set -hy"
+            })
+    void aRealHelpFlagPrintsTheHelp(String line) {
+        Run run = run(line, StreamKind.OTHER);
+
+        assertEquals(ExitCode.OK, run.exitCode(), run::err);
+        assertTrue(run.out().contains("Usage: parley"), run::out);
+    }
+
+    @Test
+    void aValueAfterTwoDashesMayLookLikeAHelpFlag() {
+        assertEquals(
+                ExitCode.OK, run("kv put dashed -- -hello", StreamKind.OTHER).exitCode());
+        assertEquals("-hello", run("kv get dashed", StreamKind.OTHER).out().strip());
     }
 
     @Test

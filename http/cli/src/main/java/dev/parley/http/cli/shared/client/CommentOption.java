@@ -43,6 +43,7 @@ public final class CommentOption {
             "parley token rotate",
             "parley token remove",
             "parley user put",
+            "parley user release",
             "parley user remove");
 
     private static final String NAME = "--comment";

@@ -20,7 +20,7 @@ public final class Confirmation {
      * @throws CommandFailure unless the user agrees
      */
     public void require(Terminal terminal, Supplier<List<String>> preview, String question) {
-        if (isGiven || terminal.inKind() != StreamKind.TERMINAL || terminal.errKind() != StreamKind.TERMINAL) {
+        if (isGiven || !canAsk(terminal)) {
             return;
         }
         preview.get().forEach(terminal.err()::println);
@@ -29,6 +29,21 @@ public final class Confirmation {
         if (!readLine(terminal.in()).strip().matches("(?i)y|yes")) {
             throw new CommandFailure(ExitCode.FAILED, "canceled; nothing was changed");
         }
+    }
+
+    /**
+     * For a change that even a script must confirm.
+     *
+     * @throws CommandFailure if nobody can be asked and {@code --yes} is missing
+     */
+    public void refuseUnattended(Terminal terminal, String risk) {
+        if (!isGiven && !canAsk(terminal)) {
+            throw new CommandFailure(ExitCode.FAILED, risk + "; nothing was changed, so add --yes to proceed");
+        }
+    }
+
+    private static boolean canAsk(Terminal terminal) {
+        return terminal.inKind() == StreamKind.TERMINAL && terminal.errKind() == StreamKind.TERMINAL;
     }
 
     private static String readLine(InputStream in) {
