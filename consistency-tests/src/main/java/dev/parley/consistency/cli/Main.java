@@ -106,7 +106,7 @@ public final class Main implements Runnable {
     private static int refuseFalseHelp(ParseResult parsed) {
         List<String> unknown = parsed.originalArgs().stream()
                 .takeWhile(word -> !word.equals("--"))
-                .filter(word -> word.matches("-[hV]+[^hV=].*"))
+                .filter(word -> word.matches("-[hV]+[^hV=].*") && !word.equals("-help"))
                 .toList();
         if (!unknown.isEmpty()) {
             throw new UnmatchedArgumentException(parsed.asCommandLineList().getLast(), unknown);

@@ -23,7 +23,8 @@ public final class FalseHelpFlag {
             if (word.equals("--")) {
                 break;
             }
-            if (word.startsWith("-") && isFalseHelp(command.getCommandSpec(), word)) {
+            // Users of Go's programs, such as Consul, ask for help with this word.
+            if (word.startsWith("-") && !word.equals("-help") && isFalseHelp(command.getCommandSpec(), word)) {
                 return Optional.of(new UnmatchedArgumentException(command, List.of(word)));
             }
             command = command.getSubcommands().getOrDefault(word, command);

@@ -93,7 +93,6 @@ final class WrongGuessesTest {
         -http-addr=a:1 kv put z 1        | unknown flag -http-addr; use --endpoint host:port
         kv get -host a z                 | unknown flag -host; use --endpoint host:port
         kv put z -hello                  | unknown flag -hello
-        kv -help                         | did you mean --help?
         config set -yhx a 1              | unknown flag -yhx
         -Verbose status                  | unknown flag -Verbose
         lock -http-addr=a:1 a -- true    | unknown flag -http-addr
@@ -159,6 +158,7 @@ final class WrongGuessesTest {
             strings = {
                 "-h",
                 "-hV",
+                "kv -help",
                 "kv put -h z 1",
                 "kv put z 1 --ttl 1m -h",
                 "kv get -ho json",
