@@ -16,6 +16,7 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Key;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -148,11 +149,12 @@ final class EvictingLimits {
             return "GET " + path + "/" + id;
         };
         List<String> kept = OTHERS.stream().map(addEnded).toList();
-        String lost = addEnded.apply(GREEDY);
-        IntStream.range(0, limit.max()).forEach(number -> addEnded.apply(GREEDY));
+        List<String> flood = Collections.nCopies(limit.max() + 1, GREEDY).stream()
+                .map(addEnded)
+                .toList();
 
         kept.forEach(read -> node.done(ROOT, read));
-        assertEquals(404, node.send(ROOT, lost).status());
+        assertEquals(404, node.send(ROOT, flood.getFirst()).status());
         assertEquals(GREEDY, node.usage(limit).at("/holders/0/user").asText());
         assertEquals("", node.warning(limit));
     }
