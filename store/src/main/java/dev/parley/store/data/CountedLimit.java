@@ -135,7 +135,7 @@ public enum CountedLimit {
     /** What happens to one more item. */
     public enum WhenFull {
         REFUSES,
-        /** An older item goes before its time, which is a loss for its holder. */
+        /** The limit evicts an older item before that item expires, so the holder loses it. */
         EVICTS,
         /** An older item goes from a history. Every cluster fills such a limit in time, so that is no reason for a warning. */
         ROTATES
