@@ -763,7 +763,7 @@
        -->dev.parley.coordination.zookeeper.log.Collector,<!--
        -->dev.parley.coordination.zookeeper.recipe.AnnouncedMember,<!--
        -->dev.parley.coordination.zookeeper.server.QuorumMember,<!--
-       -->dev.parley.http.api.cluster.LinkResource,<!--
+       -->dev.parley.http.api.cluster.peer.LinkResource,<!--
        -->dev.parley.http.api.gossip.ChatSocket,<!--
        -->dev.parley.http.api.kv.BulkAnswers,<!--
        -->dev.parley.http.api.maintenance.ScrubResource,<!--
@@ -776,7 +776,7 @@
        -->dev.parley.http.cli.node.RunningNode,<!--
        -->dev.parley.http.message.Problem,<!--
        -->dev.parley.http.message.WebSocketClosing,<!--
-       -->dev.parley.http.node.PeerTransport,<!--
+       -->dev.parley.http.node.peer.PeerTransport,<!--
        -->dev.parley.http.node.SwitchableReplica,<!--
        -->dev.parley.http.node.config.ConfigSources,<!--
        -->dev.parley.http.node.snapshot.SnapshotLender,<!--

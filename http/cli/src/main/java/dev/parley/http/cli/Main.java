@@ -7,7 +7,7 @@ import dev.parley.http.cli.shared.terminal.StandardOutput;
 import dev.parley.http.cli.shared.terminal.StartWords;
 import dev.parley.http.cli.shared.terminal.StreamKind;
 import dev.parley.http.cli.shared.terminal.Terminal;
-import dev.parley.http.node.NameService;
+import dev.parley.http.node.network.NameService;
 import dev.parley.store.turns.Turns;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;

@@ -8,6 +8,7 @@ import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.http.node.directory.NodeDirectory;
 import dev.parley.http.node.directory.NodeIdentity.RestoredBackup;
+import dev.parley.http.node.peer.BootstrapCheck;
 import dev.parley.http.node.runtime.RestartRequired;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.store.storage.StateStore;

@@ -10,6 +10,7 @@ import dev.parley.coordination.zookeeper.recipe.MemberAnnouncement;
 import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.http.node.directory.StoreFiles;
 import dev.parley.http.node.ensemble.VoterService;
+import dev.parley.http.node.peer.PeerClient;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.store.log.LogIndex;
 import dev.parley.store.table.Checkpoint;

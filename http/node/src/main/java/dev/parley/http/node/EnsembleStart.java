@@ -4,6 +4,7 @@ import dev.parley.coordination.zookeeper.connection.Ensemble;
 import dev.parley.http.node.config.ZooKeeperPeer;
 import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.http.node.ensemble.EnsembleGuard;
+import dev.parley.http.node.network.LocalAddress;
 import dev.parley.http.node.runtime.StartFailure;
 import java.time.Duration;
 import java.util.List;

@@ -16,6 +16,7 @@ import dev.parley.http.api.access.EnforcementMark;
 import dev.parley.http.api.gossip.GossipNames;
 import dev.parley.http.api.gossip.GossipServices;
 import dev.parley.http.node.directory.MemberFile;
+import dev.parley.http.node.peer.PeerTransport;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.store.data.Bytes;

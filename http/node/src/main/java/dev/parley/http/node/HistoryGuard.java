@@ -17,6 +17,7 @@ import dev.parley.http.node.history.HistoryRule.Objection;
 import dev.parley.http.node.history.ServerUrls;
 import dev.parley.http.node.history.StrangerRule;
 import dev.parley.http.node.history.StrangerRule.Stranger;
+import dev.parley.http.node.peer.InternalApi;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.http.node.runtime.StartTask;
 import dev.parley.store.log.ReplicaFault;

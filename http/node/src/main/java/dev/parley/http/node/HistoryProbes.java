@@ -2,10 +2,11 @@ package dev.parley.http.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.tls.PeerHttp;
-import dev.parley.http.api.cluster.InternalAnswers;
-import dev.parley.http.node.PeerClient.Question;
+import dev.parley.http.api.cluster.peer.InternalAnswers;
 import dev.parley.http.node.history.Estrangement;
 import dev.parley.http.node.history.HistoryReport;
+import dev.parley.http.node.peer.PeerClient;
+import dev.parley.http.node.peer.PeerClient.Question;
 import dev.parley.store.data.Limits;
 import dev.parley.store.proof.HistoryChain;
 import java.net.http.HttpClient;

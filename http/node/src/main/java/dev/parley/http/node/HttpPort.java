@@ -7,6 +7,7 @@ import dev.parley.http.audit.AuditWriter;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.TlsSettings;
 import dev.parley.http.node.config.ZooKeeperSettings;
+import dev.parley.http.node.network.LocalAddress;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.http.server.AddressUnavailable;
 import dev.parley.http.server.ParleyHttp;

@@ -6,6 +6,7 @@ import dev.parley.coordination.zookeeper.log.LogFormation.Formed;
 import dev.parley.coordination.zookeeper.recipe.MemberAnnouncement;
 import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.http.node.directory.UnfoundedLog;
+import dev.parley.http.node.peer.PeerClient;
 import dev.parley.http.node.runtime.StartFailure;
 import java.time.Duration;
 import java.util.Optional;

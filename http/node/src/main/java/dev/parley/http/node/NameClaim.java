@@ -3,6 +3,7 @@ package dev.parley.http.node;
 import dev.parley.coordination.gossip.PeerIdentity;
 import dev.parley.coordination.zookeeper.recipe.AnnouncedMember;
 import dev.parley.http.node.directory.NodeIdentity;
+import dev.parley.http.node.peer.PeerClient;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.http.node.runtime.StopSignal;
 import java.time.Duration;

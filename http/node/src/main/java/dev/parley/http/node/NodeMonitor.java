@@ -14,6 +14,7 @@ import dev.parley.coordination.health.StatusBoard;
 import dev.parley.coordination.health.Subsystems;
 import dev.parley.coordination.health.SuspectTracker;
 import dev.parley.http.api.cluster.NodeFacts;
+import dev.parley.http.node.event.RedistributionHold;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StopSignal;
 import dev.parley.store.command.LivenessCommand;

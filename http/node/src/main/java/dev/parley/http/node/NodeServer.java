@@ -12,6 +12,7 @@ import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.http.node.ensemble.EnsembleGuard;
 import dev.parley.http.node.ensemble.OwnServer;
 import dev.parley.http.node.ensemble.StoredVoters;
+import dev.parley.http.node.network.LocalAddress;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.store.replica.FaultHandler;
 import dev.parley.store.turns.Mutex;

@@ -1,6 +1,7 @@
 package dev.parley.http.node;
 
 import dev.parley.http.node.directory.UnfoundedLog;
+import dev.parley.http.node.peer.BootstrapCheck;
 import dev.parley.http.node.snapshot.SnapshotLender;
 import dev.parley.store.log.LogPage;
 import dev.parley.store.replica.SnapshotSource;

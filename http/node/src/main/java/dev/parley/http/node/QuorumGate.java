@@ -6,6 +6,7 @@ import dev.parley.http.node.history.HistoryReport;
 import dev.parley.http.node.history.HistoryRule;
 import dev.parley.http.node.history.StrangerRule;
 import dev.parley.http.node.history.StrangerRule.Stranger;
+import dev.parley.http.node.peer.PeerClient;
 import dev.parley.http.node.runtime.StopSignal;
 import java.time.Duration;
 import java.util.List;

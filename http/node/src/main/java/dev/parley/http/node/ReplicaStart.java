@@ -14,6 +14,8 @@ import dev.parley.http.api.access.TokenSecret;
 import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.http.node.directory.CommitMark;
 import dev.parley.http.node.runtime.NodeEnvironment;
+import dev.parley.http.node.security.InitialAccess;
+import dev.parley.http.node.security.PasswordMigration;
 import dev.parley.store.log.LogEvent;
 import dev.parley.store.replica.LocalReplica;
 import dev.parley.store.replica.Replica;

@@ -11,6 +11,8 @@ import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.coordination.zookeeper.recipe.AnnouncedMember;
 import dev.parley.http.node.directory.NodeDirectory;
 import dev.parley.http.node.directory.NodeIdentity;
+import dev.parley.http.node.peer.InternalApi;
+import dev.parley.http.node.peer.PeerClient;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.http.node.runtime.StopSignal;
 import java.io.IOException;

@@ -9,6 +9,7 @@ import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.http.node.history.Estrangement;
 import dev.parley.http.node.history.HistoryReport;
 import dev.parley.http.node.history.StrangerRule.Stranger;
+import dev.parley.http.node.peer.InternalApi;
 import dev.parley.http.node.runtime.StopSignal;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.proof.HistoryChain;

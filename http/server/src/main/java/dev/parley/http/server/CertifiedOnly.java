@@ -5,6 +5,7 @@ import dev.parley.coordination.tls.NodeTls;
 import dev.parley.http.etcd.EtcdFailure;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
+import dev.parley.http.server.grpc.GrpcWriter;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import org.eclipse.jetty.http.HttpVersion;

@@ -1,6 +1,8 @@
 package dev.parley.http.server;
 
 import dev.parley.http.message.ClientProgress;
+import dev.parley.http.server.grpc.AuthorityMask;
+import dev.parley.http.server.grpc.GrpcConnection;
 import dev.parley.store.turns.Mutex;
 import dev.parley.store.turns.Party;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.parley.http.server;
 
-import dev.parley.http.api.cluster.LimitMeters;
+import dev.parley.http.api.cluster.metrics.LimitMeters;
 import dev.parley.http.etcd.EtcdFailure;
 import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.JsonObject;
@@ -8,6 +8,7 @@ import dev.parley.http.message.LimitProblems;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.http.server.ClientEndPoint.Admission;
+import dev.parley.http.server.grpc.GrpcWriter;
 import dev.parley.store.data.Claimant;
 import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.HolderAccount;

@@ -1,5 +1,7 @@
 package dev.parley.http.server;
 
+import dev.parley.http.server.grpc.GrpcConnection;
+import dev.parley.http.server.grpc.GrpcServerSession;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;

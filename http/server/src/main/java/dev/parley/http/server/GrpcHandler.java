@@ -4,7 +4,7 @@ import com.google.protobuf.Message;
 import dev.parley.http.api.access.AccessControl;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.UserLimit;
-import dev.parley.http.api.cluster.Meters;
+import dev.parley.http.api.cluster.metrics.Meters;
 import dev.parley.http.audit.Trail;
 import dev.parley.http.etcd.EtcdApi;
 import dev.parley.http.etcd.EtcdCall;
@@ -17,6 +17,10 @@ import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.Request.ClientGone;
 import dev.parley.http.message.TurnFailures;
+import dev.parley.http.server.grpc.GrpcBatches;
+import dev.parley.http.server.grpc.GrpcConnection;
+import dev.parley.http.server.grpc.GrpcExchange;
+import dev.parley.http.server.grpc.GrpcWriter;
 import dev.parley.store.data.Claimant;
 import dev.parley.store.storage.DamagedTables;
 import dev.parley.store.turns.Party;
@@ -40,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * <p>A small request for keys or leases begins on the thread that reads from the client, and {@link GrpcBatches} sends its response. Every
  * other call gets a virtual thread.
  *
- * <p>The authority of a call is not checked, see {@link AuthorityMask}. DNS rebinding needs a browser, and browsers get HTTP/1.1 here.
+ * <p>The authority of a call is not checked, see {@code AuthorityMask}. DNS rebinding needs a browser, and browsers get HTTP/1.1 here.
  */
 final class GrpcHandler extends Handler.Abstract {
     private static final Logger LOG = LoggerFactory.getLogger(GrpcHandler.class);

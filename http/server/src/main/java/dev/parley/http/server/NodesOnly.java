@@ -1,7 +1,7 @@
 package dev.parley.http.server;
 
 import dev.parley.coordination.tls.NodeTls;
-import dev.parley.http.api.cluster.LinkResource;
+import dev.parley.http.api.cluster.peer.LinkResource;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import java.security.cert.X509Certificate;

@@ -1,6 +1,7 @@
 package dev.parley.http.server;
 
 import dev.parley.coordination.tls.NodeTls;
+import dev.parley.http.server.grpc.GrpcConnections;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.alpn.server.ALPNServerConnectionFactory;

@@ -3,7 +3,7 @@ package dev.parley.http.server;
 import dev.parley.http.api.NodeServices;
 import dev.parley.http.api.Routes;
 import dev.parley.http.api.access.AccessControl;
-import dev.parley.http.api.cluster.Meters;
+import dev.parley.http.api.cluster.metrics.Meters;
 import dev.parley.http.api.openapi.OpenApiResource;
 import dev.parley.http.api.rollout.CensusLoop;
 import dev.parley.http.api.route.Protocol;

@@ -1,5 +1,6 @@
 package dev.parley.http.server;
 
+import dev.parley.http.server.grpc.AuthorityMask;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import javax.net.ssl.SSLEngine;

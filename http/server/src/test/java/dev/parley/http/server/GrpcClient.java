@@ -96,12 +96,12 @@ public final class GrpcClient implements AutoCloseable {
         return call;
     }
 
-    Call call(String path, HttpFields headers) throws Exception {
+    public Call call(String path, HttpFields headers) throws Exception {
         return call(HttpURI.from(address + "/" + path), headers);
     }
 
     /** @param target whose host may be another one than that of the connection */
-    Call call(HttpURI target, HttpFields headers) throws Exception {
+    public Call call(HttpURI target, HttpFields headers) throws Exception {
         Call call = new Call();
         var request = new MetaData.Request("POST", target, HttpVersion.HTTP_2, headers);
         call.stream =
@@ -115,7 +115,7 @@ public final class GrpcClient implements AutoCloseable {
     }
 
     /** The same call, but the server may send only {@code streamWindow} bytes of its answer before it gets a window update. */
-    static byte[] rawCall(String path, Message request, int streamWindow) {
+    public static byte[] rawCall(String path, Message request, int streamWindow) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         all.writeBytes(rawPreface(streamWindow));
         all.writeBytes(rawWindowUpdate(0, WIDE_WINDOW));
@@ -124,7 +124,7 @@ public final class GrpcClient implements AutoCloseable {
     }
 
     /** The start of a connection, whose own window stays at 65,535 bytes. */
-    static byte[] rawPreface(int streamWindow) {
+    public static byte[] rawPreface(int streamWindow) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         all.writeBytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
         ByteBuffer window = ByteBuffer.allocate(6).putShort((short) 4).putInt(streamWindow);
@@ -133,11 +133,11 @@ public final class GrpcClient implements AutoCloseable {
     }
 
     /** The headers and the message of one call. */
-    static byte[] rawStream(int stream, String path, Message request) {
+    public static byte[] rawStream(int stream, String path, Message request) {
         return rawStream(stream, path, request, true);
     }
 
-    static byte[] rawStream(int stream, String path, Message request, boolean isLast) {
+    public static byte[] rawStream(int stream, String path, Message request, boolean isLast) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         ByteArrayOutputStream head = new ByteArrayOutputStream();
         List<String> fields = List.of(
@@ -171,13 +171,13 @@ public final class GrpcClient implements AutoCloseable {
     }
 
     /** @param stream 0 for the window of the connection */
-    static byte[] rawWindowUpdate(int stream, int bytes) {
+    public static byte[] rawWindowUpdate(int stream, int bytes) {
         ByteArrayOutputStream update = new ByteArrayOutputStream();
         frame(update, 8, 0, stream, ByteBuffer.allocate(4).putInt(bytes).array());
         return update.toByteArray();
     }
 
-    static void frame(ByteArrayOutputStream to, int type, int flags, int stream, byte[] payload) {
+    public static void frame(ByteArrayOutputStream to, int type, int flags, int stream, byte[] payload) {
         ByteBuffer head = ByteBuffer.allocate(9).putInt(payload.length << 8 | type);
         to.writeBytes(head.put((byte) flags).putInt(stream).array());
         to.writeBytes(payload);
@@ -216,7 +216,7 @@ public final class GrpcClient implements AutoCloseable {
         }
 
         /** Sends bytes that need not be a message. */
-        Call sendRaw(byte[] bytes) throws Exception {
+        public Call sendRaw(byte[] bytes) throws Exception {
             write(ByteBuffer.wrap(bytes), false);
             return this;
         }
@@ -279,7 +279,7 @@ public final class GrpcClient implements AutoCloseable {
             return !messages.isEmpty();
         }
 
-        int status() throws Exception {
+        public int status() throws Exception {
             return status.get(1, TimeUnit.MINUTES);
         }
 

@@ -1,7 +1,7 @@
 package dev.parley.http.server;
 
-import static dev.parley.http.api.cluster.InternalAnswers.SECRET_HEADER;
-import static dev.parley.http.api.cluster.SnapshotResource.LENGTH_HEADER;
+import static dev.parley.http.api.cluster.peer.InternalAnswers.SECRET_HEADER;
+import static dev.parley.http.api.cluster.peer.SnapshotResource.LENGTH_HEADER;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,6 +1,6 @@
 package dev.parley.http.server;
 
-import dev.parley.http.api.cluster.SnapshotOffers;
+import dev.parley.http.api.cluster.peer.SnapshotOffers;
 import java.util.Optional;
 import java.util.UUID;
 

@@ -23,10 +23,10 @@ import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.http.api.NodeServices;
 import dev.parley.http.api.access.AccessControl;
 import dev.parley.http.api.access.EnforcementMark;
-import dev.parley.http.api.cluster.InternalAnswers;
-import dev.parley.http.api.cluster.Meters;
 import dev.parley.http.api.cluster.NodeFacts;
-import dev.parley.http.api.cluster.SnapshotOffers;
+import dev.parley.http.api.cluster.metrics.Meters;
+import dev.parley.http.api.cluster.peer.InternalAnswers;
+import dev.parley.http.api.cluster.peer.SnapshotOffers;
 import dev.parley.http.api.gossip.GossipServices;
 import dev.parley.http.api.maintenance.Checkpoints;
 import dev.parley.http.api.openapi.DescribedExchange;
@@ -41,6 +41,9 @@ import dev.parley.http.audit.AuditLog;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Request;
 import dev.parley.http.message.RequestLimits;
+import dev.parley.http.server.origin.Cors;
+import dev.parley.http.server.origin.HostNames;
+import dev.parley.http.server.origin.HostsFile;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.disk.DiskMonitor;
 import dev.parley.store.replica.Replica;
@@ -261,7 +264,7 @@ public final class TestServer implements AutoCloseable {
     }
 
     /** @param bytes of the heap that large bodies and answers may take together */
-    static TestServer startWithHeap(long bytes) {
+    public static TestServer startWithHeap(long bytes) {
         return start(VERSIONED.withHeapBytes(bytes));
     }
 

@@ -357,7 +357,7 @@ public final class UserCommands {
         @Override
         Map<String, String> proof() {
             Map<String, String> headers = new java.util.HashMap<>(JSON);
-            headers.put(SECRET_HEADER, dev.parley.http.api.cluster.InternalAnswers.headerOf(secret));
+            headers.put(SECRET_HEADER, dev.parley.http.api.cluster.peer.InternalAnswers.headerOf(secret));
             return headers;
         }
 

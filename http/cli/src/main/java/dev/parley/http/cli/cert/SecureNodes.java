@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.coordination.tls.ClientTls;
 import dev.parley.coordination.tls.NodeCertificates;
 import dev.parley.coordination.tls.TlsMode;
-import dev.parley.http.api.cluster.InternalAnswers;
+import dev.parley.http.api.cluster.peer.InternalAnswers;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.Setting;
 import dev.parley.http.node.directory.NodeIdentity;

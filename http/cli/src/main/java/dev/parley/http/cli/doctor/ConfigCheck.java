@@ -1,12 +1,12 @@
 package dev.parley.http.cli.doctor;
 
 import dev.parley.coordination.tls.NodeCertificates;
-import dev.parley.http.api.cluster.PublishedSecret;
-import dev.parley.http.node.LocalAddress;
+import dev.parley.http.api.cluster.peer.PublishedSecret;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.Units;
 import dev.parley.http.node.config.ZooKeeperPeer;
 import dev.parley.http.node.config.ZooKeeperSettings;
+import dev.parley.http.node.network.LocalAddress;
 import dev.parley.http.node.runtime.CertificateWatch;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.parley.http.api.cluster.PublishedSecret;
 import dev.parley.http.api.cluster.TestFacts;
+import dev.parley.http.api.cluster.peer.PublishedSecret;
 import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.node.config.ConfigSources;
 import dev.parley.http.node.config.NodeConfig;

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.http.TestPorts;
-import dev.parley.http.node.FreePorts;
 import dev.parley.http.node.config.ConfigSources;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.Ports;
 import dev.parley.http.node.config.ZooKeeperSettings;
+import dev.parley.http.node.network.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
 /**
@@ -37,11 +38,19 @@ public record LogLevels(Level general, Map<String, Level> byLogger) {
 
     /** The most specific name decides. */
     public Level of(String logger) {
-        Level level = byLogger.get(logger.substring(logger.lastIndexOf('.') + 1));
+        Level level = ofClass(logger);
         for (int end = logger.length(); level == null && end > 0; end = logger.lastIndexOf('.', end - 1)) {
             level = byLogger.get(logger.substring(0, end));
         }
         return level == null ? general : level;
+    }
+
+    /** A class also answers to its name in the parent package, so that a setting survives the split of a package. */
+    private @Nullable Level ofClass(String logger) {
+        int lastDot = logger.lastIndexOf('.');
+        String name = logger.substring(lastDot + 1);
+        String inParent = logger.substring(0, logger.lastIndexOf('.', lastDot - 1) + 1) + name;
+        return byLogger.getOrDefault(name, byLogger.getOrDefault(logger, byLogger.get(inParent)));
     }
 
     public Level lowest() {

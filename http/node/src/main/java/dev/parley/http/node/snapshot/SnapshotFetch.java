@@ -2,7 +2,7 @@ package dev.parley.http.node.snapshot;
 
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.http.api.cluster.NodeFacts.Rebuild;
-import dev.parley.http.api.cluster.SnapshotOffers.Offer;
+import dev.parley.http.api.cluster.peer.SnapshotOffers.Offer;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StopSignal;
 import dev.parley.store.replica.SnapshotSource;

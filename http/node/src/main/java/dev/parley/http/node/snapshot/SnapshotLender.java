@@ -1,6 +1,6 @@
 package dev.parley.http.node.snapshot;
 
-import dev.parley.http.api.cluster.SnapshotOffers;
+import dev.parley.http.api.cluster.peer.SnapshotOffers;
 import dev.parley.http.api.maintenance.Checkpoints;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StopSignal;

@@ -74,6 +74,20 @@ final class LogScreenTest {
         assertEquals(lines, target.list.size());
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "dev.parley.http.node.DigestWatch=debug, 1",
+        "dev.parley.http.node=debug, 1",
+        "dev.parley.http.node=debug dev.parley.http.node.DigestWatch=warn, 0",
+        "dev.parley.http.node.DigestWatch=debug dev.parley.http.node.integrity.DigestWatch=warn, 0",
+        "dev.parley.http.node.Node=debug, 0",
+        "dev.parley.http.server.DigestWatch=debug, 0"
+    })
+    void aLevelFollowsItsClassIntoASubpackage(String setting, int lines) {
+        logger("dev.parley.http.node.integrity.DigestWatch", setting.split(" ")).debug("text");
+        assertEquals(lines, target.list.size());
+    }
+
     @Test
     void anUnknownLevelIsRefusedWithTheValidOnes() {
         var refusal =

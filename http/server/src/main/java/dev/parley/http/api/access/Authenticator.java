@@ -1,6 +1,6 @@
 package dev.parley.http.api.access;
 
-import dev.parley.http.api.cluster.InternalAnswers;
+import dev.parley.http.api.cluster.peer.InternalAnswers;
 import dev.parley.http.api.settings.Environment;
 import dev.parley.http.message.ClientCertificate;
 import dev.parley.http.message.Problem;

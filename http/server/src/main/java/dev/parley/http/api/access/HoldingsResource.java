@@ -5,7 +5,7 @@ import dev.parley.coordination.gossip.group.OwnedMember;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.WriteHeaders;
-import dev.parley.http.api.cluster.HoldingKind;
+import dev.parley.http.api.cluster.metrics.HoldingKind;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;

@@ -1,7 +1,7 @@
 package dev.parley.http.api.access;
 
 import dev.parley.http.api.caller.Caller;
-import dev.parley.http.api.cluster.HoldingKind;
+import dev.parley.http.api.cluster.metrics.HoldingKind;
 import dev.parley.store.access.UserBinding;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.MapView;

@@ -1,6 +1,6 @@
 package dev.parley.http.api.access;
 
-import dev.parley.http.api.cluster.Signer;
+import dev.parley.http.api.cluster.peer.Signer;
 import dev.parley.http.message.LimitProblems;
 import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Problem;

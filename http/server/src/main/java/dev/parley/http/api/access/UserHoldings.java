@@ -2,7 +2,7 @@ package dev.parley.http.api.access;
 
 import dev.parley.coordination.gossip.group.OwnedMember;
 import dev.parley.http.api.caller.Caller;
-import dev.parley.http.api.cluster.HoldingKind;
+import dev.parley.http.api.cluster.metrics.HoldingKind;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.data.CountedLimit;

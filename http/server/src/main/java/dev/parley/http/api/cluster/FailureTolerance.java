@@ -11,10 +11,10 @@ import java.util.Set;
  * Counts how many more nodes may fail, whichever nodes they are. ZooKeeper needs a majority of the voters. Changes of the configuration
  * and the trimming of the log need a majority of all members, including the members without a ZooKeeper server.
  */
-final class FailureTolerance {
+public final class FailureTolerance {
     private FailureTolerance() {}
 
-    static int of(VoterCount voters, Replica replica, NodeFacts facts) {
+    public static int of(VoterCount voters, Replica replica, NodeFacts facts) {
         // Without a quorum, this node's list of live nodes is out of date.
         if (!replica.status().accepting()) {
             return 0;

@@ -4,6 +4,7 @@ import dev.parley.coordination.failure.FailedConnection;
 import dev.parley.coordination.failure.FailureCause;
 import dev.parley.coordination.gossip.chat.ChatHealth;
 import dev.parley.coordination.tls.NodeTls;
+import dev.parley.http.api.cluster.peer.PublishedSecret;
 import dev.parley.http.api.secret.SecretHealth;
 import dev.parley.http.api.settings.Environment;
 import dev.parley.http.api.settings.HttpConfig;
@@ -57,15 +58,15 @@ public final class NodeCheckup {
         this.lag = new ApplyLag(replica, clocks.nanos(), stopping);
     }
 
-    double lagSeconds() {
+    public double lagSeconds() {
         return lag.seconds();
     }
 
-    ChatHealth chat() {
+    public ChatHealth chat() {
         return chat;
     }
 
-    boolean refuses(RefusalReason reason) {
+    public boolean refuses(RefusalReason reason) {
         try {
             return facts.recentRefusals()
                             .filter(recent -> recent.contains(reason))

@@ -106,7 +106,7 @@ public interface NodeFacts {
         return false;
     }
 
-    /** See {@link PublishedSecret}. */
+    /** See {@code PublishedSecret}. */
     default boolean acceptsPublishedSecret() {
         return false;
     }

@@ -51,7 +51,7 @@ public enum RefusalReason {
         this.remedy = remedy;
     }
 
-    String label() {
+    public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 

@@ -2,8 +2,8 @@ package dev.parley.http.api.instance;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.api.caller.Caller;
-import dev.parley.http.api.cluster.InternalAnswers;
-import dev.parley.http.api.cluster.InternalResource;
+import dev.parley.http.api.cluster.peer.InternalAnswers;
+import dev.parley.http.api.cluster.peer.InternalResource;
 import dev.parley.http.api.instance.InstanceRegistry.Selection;
 import dev.parley.http.api.read.NameLists;
 import dev.parley.http.api.read.OpenRead;

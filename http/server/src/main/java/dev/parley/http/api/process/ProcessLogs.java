@@ -7,7 +7,7 @@ import dev.parley.coordination.process.ProcessHost.LogLine;
 import dev.parley.coordination.process.ProcessHost.LogListener;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.http.api.answer.ProcessAnswers;
-import dev.parley.http.api.cluster.InternalAnswers;
+import dev.parley.http.api.cluster.peer.InternalAnswers;
 import dev.parley.http.api.poll.EventWriter;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;

@@ -3,7 +3,7 @@ package dev.parley.http.api.read;
 import dev.parley.coordination.OnDemandClient;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.http.WholeAnswer;
-import dev.parley.http.api.cluster.InternalAnswers;
+import dev.parley.http.api.cluster.peer.InternalAnswers;
 import dev.parley.http.message.Answer;
 import java.io.IOException;
 import java.net.URI;

@@ -4,7 +4,7 @@ import dev.parley.http.api.access.AccessControl;
 import dev.parley.http.api.access.SignInLimit;
 import dev.parley.http.api.access.TokenSecret;
 import dev.parley.http.api.answer.Outcomes;
-import dev.parley.http.api.cluster.Signer;
+import dev.parley.http.api.cluster.peer.Signer;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;

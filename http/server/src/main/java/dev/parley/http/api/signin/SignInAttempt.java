@@ -2,7 +2,7 @@ package dev.parley.http.api.signin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.parley.http.api.cluster.Signer;
+import dev.parley.http.api.cluster.peer.Signer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;

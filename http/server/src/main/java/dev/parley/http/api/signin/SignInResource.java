@@ -1,7 +1,7 @@
 package dev.parley.http.api.signin;
 
 import dev.parley.http.api.access.Issuers;
-import dev.parley.http.api.cluster.Signer;
+import dev.parley.http.api.cluster.peer.Signer;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;

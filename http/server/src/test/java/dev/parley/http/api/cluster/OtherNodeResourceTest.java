@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.parley.http.api.cluster.peer.InternalAnswers;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.command.EntryCodec;
