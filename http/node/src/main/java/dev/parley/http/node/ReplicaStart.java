@@ -113,9 +113,10 @@ final class ReplicaStart {
                 standsAside,
                 runtime.loops().part("leadership")));
         setup.config().initialAdminToken().ifPresent(token -> holdUntilEnforced(replica, token));
+        var self = new AnnouncedMember(setup.self().node(), setup.self().incarnation(), url, setup.version(), false);
+        progress.presence().include(self);
         runtime.replica().open(replica);
         progress.waitsFor("");
-        var self = new AnnouncedMember(setup.self().node(), setup.self().incarnation(), url, setup.version(), false);
         var presence = runtime.own(MemberAnnouncement.open(connection, self, progress.presence()::update));
         // The first thing to go when the node stops, so that the others know that it is on purpose.
         runtime.own(presence::leave);
