@@ -24,7 +24,8 @@ final class RevisionOrderChecker implements Checker {
     public Verdict check(History history, SearchLimits limits) {
         List<Finding> findings = new ArrayList<>();
         long[] judged = {0};
-        Operations.byKey(Operations.pair(history)).forEach((key, operations) -> {
+        List<Operation> all = Operations.pair(history);
+        Operations.byKey(all).forEach((key, operations) -> {
             List<Operation> known = operations.stream()
                     .filter(operation -> operation.ok() && revision(operation) >= 0)
                     .toList();
@@ -32,8 +33,35 @@ final class RevisionOrderChecker implements Checker {
             checkValues(key, operations, known, findings);
             checkOrder(key, operations, known, findings);
         });
+        checkStoreRevisions(all, findings);
         findings.sort(Comparator.comparingInt(finding -> finding.lines().getFirst()));
         return Verdict.of(findings, Map.of("judged_by_revision", Json.of(judged[0])));
+    }
+
+    /**
+     * A read with the field {@code store_revision} must reflect the earlier operations on all keys. Most stale reads return the right value,
+     * because their own key has not changed in the meantime.
+     */
+    private static void checkStoreRevisions(List<Operation> all, List<Finding> findings) {
+        List<Operation> placed = all.stream()
+                .filter(operation -> operation.ok() && storeRevision(operation) > 0)
+                .toList();
+        RealTimeOrder.forEachAfterHighest(placed, RevisionOrderChecker::storeRevision, (read, earlier) -> {
+            if (isRead(read) && storeRevision(read) < storeRevision(earlier)) {
+                findings.add(new Finding(
+                        "out-of-order",
+                        read.key(),
+                        "The read of key " + read.key() + " at line " + read.line() + " shows the store at revision "
+                                + storeRevision(read) + ", but the operation at line " + earlier.line()
+                                + ", which completed before it began, has revision " + storeRevision(earlier) + ".",
+                        read.line(),
+                        earlier.line()));
+            }
+        });
+    }
+
+    private static long storeRevision(Operation operation) {
+        return isRead(operation) ? operation.result().get("store_revision").asLong(-1) : revision(operation);
     }
 
     private static long revision(Operation operation) {

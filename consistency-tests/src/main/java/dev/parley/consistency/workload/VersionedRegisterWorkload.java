@@ -42,9 +42,14 @@ final class VersionedRegisterWorkload implements Workload {
     }
 
     private static Call read(String key) {
-        return new Call("read", key, Json.NULL, node -> Store.of(node).get(key).then(item -> Completion.ok(item.value())
-                .with("revision", Json.of(item.revision()))
-                .with("version", Json.of(item.version()))));
+        return new Call(
+                "read", key, Json.NULL, node -> Store.of(node).snapshot(key).then(snapshot -> {
+                    Store.Item item = snapshot.item(key);
+                    return Completion.ok(item.value())
+                            .with("revision", Json.of(item.revision()))
+                            .with("version", Json.of(item.version()))
+                            .with("store_revision", Json.of(snapshot.revision()));
+                }));
     }
 
     /** Writes on condition of the revision that was just read. For the model this is a write that happened or did not. */
