@@ -149,6 +149,7 @@ final class BenchHistories {
             if (!tokens.containsKey(name) || random.nextInt(10) == 0) {
                 tokens.put(name, ++revision);
                 ok("failover", name, "'n1'", "{" + WAITED + "}");
+                ok("cut-off", name, "'n1'", "{'ran_ms':2000,'session_ms':4000,'decided':true}");
             }
             long token = tokens.get(name);
             String node = "'n" + token % NODES + "'";

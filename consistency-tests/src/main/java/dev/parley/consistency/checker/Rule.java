@@ -24,6 +24,7 @@ public enum Rule {
     FORMER_LEADER("Clients see the leaders of an election in order"),
 
     NO_FAILOVER("A singleton runs on another node once its node has failed"),
+    STILL_RUNNING("A node that is cut off stops its singletons before another node may start them"),
 
     REFUSED_AND_COMMITTED("A refused change of the configuration is never committed"),
     MISSING("An acknowledged change of the configuration is committed as a whole"),

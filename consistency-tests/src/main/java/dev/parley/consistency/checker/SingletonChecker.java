@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 /**
  * Decides whether each singleton had one instance at a time, and runs in the end. {@code owner} returns the instance
  * that was shown, {@code act} a write that was accepted with its token, and {@code beats} all accepted heartbeats and
- * whether the singleton runs. A {@code failover} returns the wait for a heartbeat of a singleton whose node has failed.
+ * whether the singleton runs. A {@code failover} returns the wait for a heartbeat of a singleton whose node has failed,
+ * and a {@code cut-off} how long an instance kept running on a node without a quorum.
  *
  * <p>The token of an instance is the revision at which it was placed, so no search is needed: a write was accepted too
  * late when another instance was placed between its token and its revision.
@@ -64,12 +65,25 @@ public final class SingletonChecker implements Checker {
                             operation.line())));
         });
         return Verdict.of(findings, Map.of("deeds", Json.of(count[0]), "instances", Json.of(tokens.size())))
-                .and(failovers(Operations.successful(completed, "failover")));
+                .and(outages(completed));
     }
 
-    private static Verdict failovers(List<Operation> failovers) {
-        var judgement = new Judgement(Rule.NO_FAILOVER);
-        for (Operation failover : failovers) {
+    private static Verdict outages(List<Operation> completed) {
+        var judgement = new Judgement(Rule.NO_FAILOVER, Rule.STILL_RUNNING);
+        for (Operation watch : Operations.successful(completed, "cut-off")) {
+            long ranMillis = watch.outputNumber("ran_ms");
+            long sessionMillis = watch.outputNumber("session_ms");
+            if (watch.output().get("decided").isTrue()) {
+                judgement.apply(
+                        Rule.STILL_RUNNING,
+                        ranMillis < sessionMillis,
+                        () -> "The instance on " + watch.input().plainText() + " was still running " + ranMillis
+                                + " ms after that node had been cut off. Another node may start the singleton after "
+                                + sessionMillis + " ms.",
+                        watch);
+            }
+        }
+        for (Operation failover : Operations.successful(completed, "failover")) {
             judgement.applyDeadline(
                     Rule.NO_FAILOVER,
                     failover.output(),

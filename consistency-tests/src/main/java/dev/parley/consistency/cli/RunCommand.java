@@ -4,6 +4,7 @@ import dev.parley.consistency.checker.Verdict;
 import dev.parley.consistency.cluster.Cluster;
 import dev.parley.consistency.cluster.ClusterException;
 import dev.parley.consistency.fault.Faults;
+import dev.parley.consistency.run.Load;
 import dev.parley.consistency.run.Plan;
 import dev.parley.consistency.run.RunOutcome;
 import dev.parley.consistency.run.Runner;
@@ -13,6 +14,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,6 +28,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         footer = {"", "Each run writes history.jsonl, verdict.json and report.html to its own directory."})
 final class RunCommand implements Callable<Integer> {
+    private static final Load LOAD = new Load(10, 150);
     private static final int FINDINGS_SHOWN = 5;
 
     @Spec
@@ -68,16 +71,15 @@ final class RunCommand implements Callable<Integer> {
     @Option(
             names = "--clients",
             paramLabel = "N",
-            defaultValue = "10",
-            description = "Number of concurrent clients. Default: ${DEFAULT-VALUE}.")
-    private int clients;
+            description = "Number of concurrent clients. Default: 10, or 120 for some workloads with short-pauses.")
+    private Optional<Integer> clients = Optional.empty();
 
     @Option(
             names = "--rate",
             paramLabel = "N",
-            defaultValue = "150",
-            description = "Operations per second, across all clients. Default: ${DEFAULT-VALUE}.")
-    private int rate;
+            description = "Operations per second, across all clients. Default: 150, or 900 for some workloads with"
+                    + " short-pauses.")
+    private Optional<Integer> rate = Optional.empty();
 
     @Option(
             names = "--timeout",
@@ -147,7 +149,17 @@ final class RunCommand implements Callable<Integer> {
         }
         runner.checkApis(spec, api.chosen());
         api.check(spec, workload);
-        return Usage.check(spec, () -> new Plan(workload, faults, time, clients, rate, seed.seed(), timeout))
+        Load load = LOAD.adaptedTo(workload, faults);
+        return Usage.check(
+                        spec,
+                        () -> new Plan(
+                                workload,
+                                faults,
+                                time,
+                                clients.orElse(load.clients()),
+                                rate.orElse(load.rate()),
+                                seed.seed(),
+                                timeout))
                 .by(api.chosen());
     }
 

@@ -1,6 +1,7 @@
 package dev.parley.consistency.cli;
 
 import dev.parley.consistency.checker.Validity;
+import dev.parley.consistency.run.Load;
 import dev.parley.consistency.run.Plan;
 import dev.parley.consistency.run.Suite;
 import dev.parley.consistency.run.SuiteFiles;
@@ -26,9 +27,8 @@ import picocli.CommandLine.Spec;
 
 @Command(name = "suite", description = "Runs every workload with injected faults.", mixinStandardHelpOptions = true)
 final class SuiteCommand implements Callable<Integer> {
-    private static final int CLIENTS = 9;
-    private static final int RATE = 120;
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Load LOAD = new Load(9, 120);
     private static final Duration QUICK = Duration.ofSeconds(15);
     private static final Duration FULL = Duration.ofSeconds(60);
 
@@ -75,7 +75,7 @@ final class SuiteCommand implements Callable<Integer> {
             paramLabel = "GROUP",
             description =
                     "With --full, run only these groups: process, network, clock, disk, stall, membership, voters,"
-                            + " secure, workers, old-copy, lost-majority.")
+                            + " secure, short-pauses, workers, old-copy, lost-majority.")
     private List<String> groups = List.of();
 
     @Option(
@@ -117,8 +117,7 @@ final class SuiteCommand implements Callable<Integer> {
         Terms terms = terms(files);
         Suite suite = new Suite(
                 (directory, faults, secure) -> runner.open(directory, faults, secure || runner.isSecure()),
-                run -> new Plan(run.workload(), run.faults(), terms.each(), CLIENTS, RATE, terms.seed(), TIMEOUT)
-                        .by(run.apis()),
+                run -> plan(run, terms),
                 (run, plan) -> RunCommand.command(runner, plan, run.isSecure() || runner.isSecure()),
                 runner.jar(),
                 files);
@@ -156,6 +155,12 @@ final class SuiteCommand implements Callable<Integer> {
     }
 
     /** Returns the terms of the command line, or those of the suite that is resumed. */
+    private static Plan plan(SuiteRun run, Terms terms) {
+        Load load = LOAD.adaptedTo(run.workload(), run.faults());
+        return new Plan(run.workload(), run.faults(), terms.each(), load.clients(), load.rate(), terms.seed(), TIMEOUT)
+                .by(run.apis());
+    }
+
     private Terms terms(SuiteFiles files) {
         Duration each = time != null ? time : extent.quick ? QUICK : FULL;
         Terms kept = files.terms(new Terms(extent.full, each, seed.seed()));

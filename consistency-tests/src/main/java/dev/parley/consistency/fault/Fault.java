@@ -40,6 +40,11 @@ public interface Fault {
         return List.of();
     }
 
+    /** Returns the running nodes that the active fault certainly keeps from reaching a majority of the voters. */
+    default List<Machine> cutOff(Cluster cluster) {
+        return List.of();
+    }
+
     /** Repairs everything. May be called when nothing is wrong. */
     void end(Cluster cluster);
 }

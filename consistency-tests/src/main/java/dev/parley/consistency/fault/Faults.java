@@ -41,6 +41,11 @@ public final class Faults {
                 "pauses a node, or sometimes a majority (SIGSTOP)",
                 () -> new ProcessFault(Signal.STOP, Targets.SOME));
         add(
+                "pause-majority",
+                "pauses a majority, which cuts off the other nodes without a partition (SIGSTOP)",
+                () -> new ProcessFault(Signal.STOP, Targets.MAJORITY));
+        add("short-pauses", "pauses a node many times for up to 40 ms (SIGSTOP)", ShortPauses::new);
+        add(
                 "stop",
                 "stops a node gracefully, or sometimes a majority (SIGTERM)",
                 () -> new ProcessFault(Signal.TERM, Targets.SOME));

@@ -226,6 +226,11 @@ final class Partition implements Fault {
     }
 
     @Override
+    public List<Machine> cutOff(Cluster cluster) {
+        return cluster.machines().stream().filter(minority::contains).toList();
+    }
+
+    @Override
     public void end(Cluster cluster) {
         cuts.stream()
                 .map(Cut::machine)

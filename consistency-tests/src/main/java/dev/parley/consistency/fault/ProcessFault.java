@@ -18,6 +18,7 @@ public final class ProcessFault implements Fault {
         ONE,
         /** Mostly one node; a majority in one of four cases. */
         SOME,
+        MAJORITY,
         ALL
     }
 
@@ -43,6 +44,7 @@ public final class ProcessFault implements Fault {
                 switch (targets) {
                     case ONE -> 1;
                     case SOME -> random.nextInt(4) == 0 ? machines.size() / 2 + 1 : 1;
+                    case MAJORITY -> machines.size() / 2 + 1;
                     case ALL -> machines.size();
                 };
         hit.clear();
@@ -64,6 +66,18 @@ public final class ProcessFault implements Fault {
     @Override
     public List<Machine> victims() {
         return List.copyOf(hit);
+    }
+
+    @Override
+    public List<Machine> cutOff(Cluster cluster) {
+        List<Machine> voters = cluster.voters();
+        boolean hasQuorum =
+                2 * voters.stream().filter(voter -> !hit.contains(voter)).count() > voters.size();
+        return hasQuorum
+                ? List.of()
+                : cluster.machines().stream()
+                        .filter(machine -> machine.state() == Machine.State.RUNNING)
+                        .toList();
     }
 
     @Override

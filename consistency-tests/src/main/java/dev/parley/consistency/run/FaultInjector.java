@@ -20,6 +20,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -198,7 +200,15 @@ final class FaultInjector {
         }
         long earliestEnd = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(length / 2 + random.nextInt(length));
         if (begun && judged) {
-            awaitMajority(name, fault);
+            // The watch of a node that is cut off counts from the start of the fault, so it must not wait for the
+            // failover.
+            try (ExecutorService watchers = Executors.newVirtualThreadPerTaskExecutor()) {
+                fault.cutOff(context.cluster()).stream().map(context::client).forEach(node -> context.workload()
+                        .whileCutOff(node)
+                        .forEach(
+                                call -> watchers.execute(() -> context.clients().perform(call, node))));
+                awaitMajority(name, fault);
+            }
         }
         pause(capped(TimeUnit.NANOSECONDS.toMillis(earliestEnd - System.nanoTime())));
         attempt(name, () -> {

@@ -31,6 +31,7 @@ public record SuiteRun(String group, String workload, List<String> faults, List<
             Map.entry("counter", "kill"),
             Map.entry("unique-ids", "pause"),
             Map.entry("convergence", "kill-all"),
+            Map.entry("singleton", "partition-one"),
             Map.entry("callback", "kill+pause-worker"),
             Map.entry("cron", "kill"),
             Map.entry("presence", "kill"),
@@ -53,7 +54,9 @@ public record SuiteRun(String group, String workload, List<String> faults, List<
                         "kill-leader",
                         "stop",
                         "kill-zookeeper",
-                        "pause-leader"));
+                        "pause-leader",
+                        "short-pauses",
+                        "pause-majority"));
         GROUPS.put(
                 "network",
                 List.of(
@@ -230,6 +233,9 @@ public record SuiteRun(String group, String workload, List<String> faults, List<
             runs.addAll(byEtcd(group, workloads));
         });
         workloads.forEach(workload -> runs.add(secure(workload, "vanish-zookeeper", "kill", "pause")));
+        Load.DENSE_WORKLOADS.stream()
+                .filter(workloads::contains)
+                .forEach(workload -> runs.add(new SuiteRun(Load.DENSE_FAULT, workload, List.of(Load.DENSE_FAULT))));
         Workloads.WITH_WORKERS.stream()
                 .filter(workloads::contains)
                 .forEach(workload -> runs.add(new SuiteRun("workers", workload, WORKER_FAULTS)));

@@ -64,6 +64,20 @@ final class Setups {
         return Setup.disturbed(bed.nodes(3, Map.of()), "kill", new ProcessFault(Signal.KILL, ProcessFault.Targets.ONE));
     }
 
+    static Setup pausedMajority(TestBed bed) {
+        return Setup.disturbed(
+                bed.nodes(3, Map.of()),
+                "pause-majority",
+                Faults.named("pause-majority").orElseThrow());
+    }
+
+    static Setup shortPauses(TestBed bed) {
+        return Setup.disturbed(
+                bed.nodes(3, Map.of()),
+                "short-pauses",
+                Faults.named("short-pauses").orElseThrow());
+    }
+
     static Setup isolatedNode(TestBed bed) {
         return Setup.disturbed(
                 bed.containers(3, Map.of()),

@@ -1,6 +1,7 @@
 package dev.parley.consistency.scenario;
 
 import dev.parley.consistency.client.Api;
+import dev.parley.consistency.run.Load;
 import dev.parley.consistency.run.Scenario;
 import dev.parley.consistency.run.Scenario.Setup;
 import dev.parley.consistency.run.TestBed;
@@ -42,6 +43,16 @@ public final class Variants {
                     "joined-barrier",
                     "a read reuses a barrier that is already in flight",
                     pausingRelay("far-away", 300, 600, Setups::farAway)),
+            variant(
+                    "joined-read-index",
+                    "a read reuses a request for the read index that is already in flight",
+                    listed(
+                            "short-pauses",
+                            "versioned-register",
+                            Duration.ofMinutes(1),
+                            Load.DENSE.clients(),
+                            Load.DENSE.rate(),
+                            Setups::shortPauses)),
             variant(
                     "resent-barrier",
                     "a read is satisfied by an earlier copy of its barrier",
@@ -108,6 +119,10 @@ public final class Variants {
                     "stranded-singleton",
                     "a singleton waits for its failed node to return",
                     listed("killed-host", "singleton", Duration.ofSeconds(1), 4, 50, Setups::killedNode)),
+            variant(
+                    "lingering-singleton",
+                    "a node that is cut off keeps running its singletons",
+                    listed("cut-off-host", "singleton", SHORT, 10, 150, Setups::pausedMajority)),
             variant(
                     "stranded-watchers",
                     "a node without a quorum keeps its watchers",

@@ -22,10 +22,12 @@ import java.util.stream.Stream;
 /**
  * Singletons send heartbeats while they are moved and restarted. Clients ask which node runs them, and write under the token they were shown, some of them up
  * to 1.5 s later. Finds two instances whose writes are accepted at once, instances shown out of order, and singletons that do not run again.
- * In a run with faults, each node also has one singleton that no client steers, which must move while that node is away.
+ * In a run with faults, each node also has one singleton that no client steers, which must move while that node is away, and stop there
+ * if the node is cut off.
  */
 final class SingletonWorkload implements Workload {
-    static final String GUARANTEE = "each singleton has at most one instance at a time, and moves when its node fails";
+    static final String GUARANTEE =
+            "each singleton has at most one instance at a time, moves when its node fails, and stops on a node that is cut off";
 
     private static final int SINGLETONS = 4;
     private static final Duration INTERVAL = Duration.ofMillis(100);
@@ -91,6 +93,20 @@ final class SingletonWorkload implements Workload {
         String name = residentOf(victim.name());
         Call failover = new Call("failover", name, Json.of(victim.name()), node -> awaitHeartbeat(node, name));
         return residents.getOrDefault(victim.name(), false) ? List.of(new OutageCheck(failover, survivor)) : List.of();
+    }
+
+    @Override
+    public List<Call> whileCutOff(NodeClient cutOff) {
+        String name = residentOf(cutOff.name());
+        return CutOffInstance.sessionTimeout(cutOff)
+                .filter(timeout -> residents.getOrDefault(cutOff.name(), false))
+                .map(timeout -> new Call(
+                        "cut-off",
+                        name,
+                        Json.of(cutOff.name()),
+                        node -> Completion.ok(new CutOffInstance(timeout).watch(node, name))))
+                .stream()
+                .toList();
     }
 
     /** Any node may send the heartbeats, because a victim whose disk stalls can go on for a while. */

@@ -44,6 +44,11 @@ public interface Workload extends AutoCloseable {
         return List.of();
     }
 
+    /** Returns operations that judge a running node from the moment at which it loses its quorum. The fault lasts until they have ended. */
+    default List<Call> whileCutOff(NodeClient node) {
+        return List.of();
+    }
+
     /** An operation, and the node to which the suite sends it. */
     record OutageCheck(Call call, NodeClient node) {}
 

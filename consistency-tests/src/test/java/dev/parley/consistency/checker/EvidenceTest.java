@@ -59,11 +59,29 @@ final class EvidenceTest {
 
         succeed("owner", "{'token':4}");
         assertEquals(Validity.VALID, check("singletons").answer());
-        assertEquals(Map.of("no-failover", Json.of(0)), check("singletons").applications());
+        assertEquals(
+                Map.of("no-failover", Json.of(0), "still-running", Json.of(0)),
+                check("singletons").applications());
 
         failover("{\"happened\":false,\"healthy_ms\":30000}");
         assertEquals(Validity.INVALID, check("singletons").answer());
-        assertEquals(Map.of("no-failover", Json.of(1)), check("singletons").applications());
+        assertEquals(
+                Map.of("no-failover", Json.of(1), "still-running", Json.of(0)),
+                check("singletons").applications());
+    }
+
+    @Test
+    void anInstanceOnANodeThatIsCutOffMustEndWithinTheSessionTimeout() {
+        succeed("owner", "{'token':4}");
+        succeed("cut-off", "{'ran_ms':0,'session_ms':4000,'decided':false}");
+        assertEquals(Json.of(0), check("singletons").applications().get("still-running"));
+
+        succeed("cut-off", "{'ran_ms':3999,'session_ms':4000,'decided':true}");
+        assertEquals(Validity.VALID, check("singletons").answer());
+        assertEquals(Json.of(1), check("singletons").applications().get("still-running"));
+
+        succeed("cut-off", "{'ran_ms':4000,'session_ms':4000,'decided':true}");
+        assertEquals("still-running", check("singletons").findings().getFirst().kind());
     }
 
     static Set<String> models() {

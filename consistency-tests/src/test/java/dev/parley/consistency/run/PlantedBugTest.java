@@ -75,8 +75,13 @@ class PlantedBugTest {
     private static final int RUNS_MAX = 8;
 
     /** Only a node can break these rules, so {@code consistency convict} has their bugs. */
-    private static final Map<Rule, String> VARIANTS =
-            Map.of(Rule.NO_FAILOVER, "stranded-singleton", Rule.STRANDED_WATCH, "stranded-watchers");
+    private static final Map<Rule, String> VARIANTS = Map.of(
+            Rule.NO_FAILOVER,
+            "stranded-singleton",
+            Rule.STILL_RUNNING,
+            "lingering-singleton",
+            Rule.STRANDED_WATCH,
+            "stranded-watchers");
 
     private static Cluster cluster;
 

@@ -34,7 +34,7 @@ class SuiteRunTest {
                         .distinct()
                         .count());
         assertEquals(
-                7 * WORKLOADS.size() + Workloads.WITH_WORKERS.size(),
+                7 * WORKLOADS.size() + Workloads.WITH_WORKERS.size() + Load.DENSE_WORKLOADS.size(),
                 SuiteRun.full(WORKLOADS).stream()
                         .filter(run ->
                                 run.apis().equals(List.of(Api.PARLEY)) && !run.changesVoters() && !run.isDisaster())
@@ -101,6 +101,19 @@ class SuiteRunTest {
                         .filter(run -> run.workload().equals(Workloads.DISASTER))
                         .map(SuiteRun::faults)
                         .toList());
+    }
+
+    @Test
+    void theLoadIsDenseOnlyWhereShortPausesAreTheOnlyFault() {
+        var light = new Load(1, 1);
+        assertEquals(
+                List.of("versioned-register", "list-append"),
+                SuiteRun.full(WORKLOADS).stream()
+                        .filter(run ->
+                                light.adaptedTo(run.workload(), run.faults()).equals(Load.DENSE))
+                        .map(SuiteRun::workload)
+                        .toList());
+        assertEquals(light, light.adaptedTo("real-clients", List.of("short-pauses")));
     }
 
     @Test
