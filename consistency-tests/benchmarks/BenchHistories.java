@@ -107,6 +107,10 @@ final class BenchHistories {
         while (hasRoom()) {
             ok("live", anyName(), null, "'as-promised'");
             ok("expire", anyName(), null, "{" + WAITED + ",'lasted_ms':2083,'ttl_ms':2000,'partly':false}");
+            String lease = "'id':'" + operations + "','ttl_ms':2000,'requested':0,'read':2300000000";
+            String kept = "{" + lease + ",'renewed':[2010000000],'has_key':true}";
+            String refused = "{" + lease + ",'renewed':[],'gone':2090000000,'has_key':false}";
+            ok("renew-late", anyName(), null, null, ",'leases':[" + kept + "," + refused + "]");
         }
     }
 

@@ -8,6 +8,7 @@ import dev.parley.consistency.json.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Decides whether keys live exactly as long as their lease, by the clients' clock. A {@code live} renews and revokes a lease, and returns
@@ -17,17 +18,56 @@ import java.util.Set;
  * <p>The field {@code lease} of a completion has the lease's {@code id} and {@code ttl_ms}, and times in nanoseconds since the invocation:
  * when the grant was {@code requested}, when each acknowledged renewal was sent ({@code renewed}), when the lease was seen to be
  * {@code gone}, and when a {@code read_after_revocation} was answered. Without that field, the conclusion of a {@code live} is trusted.
+ *
+ * <p>A {@code renew-late} renews several {@code leases} once, as their TTL ends, and then reads the key of each. These leases also have the
+ * time at which the {@code read} was answered, and {@code has_key}. A lease without an acknowledged renewal is read only after a refusal.
  */
 final class LeaseChecker implements Checker {
 
     @Override
     public Verdict check(History history, SearchLimits limits) {
-        var judgement = new Judgement(Rule.EARLY, Rule.OUTLIVED, Rule.ENDLESS, Rule.PARTLY_EXPIRED);
+        var judgement = new Judgement(
+                Rule.EARLY, Rule.OUTLIVED, Rule.ENDLESS, Rule.PARTLY_EXPIRED, Rule.IGNORED_RENEWAL, Rule.REVIVED_LEASE);
         List<Operation> operations = Operations.pair(history);
         List<Operation> lives = Operations.successful(operations, "live");
         lives.forEach(life -> checkRevoked(life, judgement));
         Operations.successful(operations, "expire").forEach(expiry -> checkExpired(expiry, judgement));
+        for (Operation operation : operations) {
+            operation.result().get("leases").items().forEach(lease -> checkRenewedLate(operation, lease, judgement));
+        }
         return judgement.verdict(Map.of("lived", Json.of(lives.size())));
+    }
+
+    private static void checkRenewedLate(Operation operation, Json lease, Judgement judgement) {
+        List<Json> renewals = lease.get("renewed").items();
+        long begun = (renewals.isEmpty() ? lease.get("requested") : renewals.getLast()).asLong(0);
+        long end = begun + TimeUnit.MILLISECONDS.toNanos(operation.number(lease, "ttl_ms", 0));
+        boolean hasKey = lease.get("has_key").isTrue();
+        if (!renewals.isEmpty()) {
+            // A response after the end of the new TTL proves nothing, however late the read was sent.
+            if (lease.get("read").asLong(end) < end) {
+                judgement.apply(
+                        Rule.IGNORED_RENEWAL,
+                        hasKey,
+                        () -> "The key vanished although a late renewal had been acknowledged."
+                                + describeLease(operation, lease),
+                        operation);
+            }
+        } else if (!lease.get("gone").isNull()) {
+            judgement.apply(
+                    Rule.EARLY,
+                    lease.get("gone").asLong(end) >= end,
+                    () -> "A renewal was refused before the lease had expired." + describeLease(operation, lease),
+                    operation);
+            if (!lease.get("read").isNull()) {
+                judgement.apply(
+                        Rule.REVIVED_LEASE,
+                        !hasKey,
+                        () -> "The key was still there after a renewal had been refused."
+                                + describeLease(operation, lease),
+                        operation);
+            }
+        }
     }
 
     private static void checkRevoked(Operation life, Judgement judgement) {
@@ -86,9 +126,12 @@ final class LeaseChecker implements Checker {
         }
     }
 
-    /** Returns sentences about the lease of an operation, each with a leading space. */
     private static String describeLease(Operation operation) {
-        Json lease = operation.result().get("lease");
+        return describeLease(operation, operation.result().get("lease"));
+    }
+
+    /** Returns sentences about a lease of an operation, each with a leading space. */
+    private static String describeLease(Operation operation, Json lease) {
         if (!(lease.get("requested") instanceof Json.Int)) {
             return "";
         }

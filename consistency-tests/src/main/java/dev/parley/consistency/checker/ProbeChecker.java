@@ -18,9 +18,11 @@ final class ProbeChecker implements Checker {
             Rule.BELOW_MIN_REVISION,
             Rule.DEPARTED_WAITER,
             Rule.EARLY,
+            Rule.EARLY_LEFT,
             Rule.ENDLESS,
             Rule.ENDLESS_MEMBER,
             Rule.FOREIGN_LEASE,
+            Rule.IGNORED_ABORT,
             Rule.IGNORED_CONDITION,
             Rule.IGNORED_PRECONDITION,
             Rule.IGNORED_QUORUM,
@@ -39,6 +41,7 @@ final class ProbeChecker implements Checker {
             Rule.SLEEPING_READ,
             Rule.STALE_READ,
             Rule.STUCK_WAITER,
+            Rule.TIMED_OUT_WAITER,
             Rule.TOKEN_ORDER,
             Rule.TOO_FEW_COPIES,
             Rule.TORN_LISTING,
@@ -48,6 +51,7 @@ final class ProbeChecker implements Checker {
             Rule.WRONG_ELECTION_STREAM,
             Rule.WRONG_GROUP_EVENTS,
             Rule.WRONG_HISTORY,
+            Rule.WRONG_OUTCOME,
             Rule.WRONG_PAST,
             Rule.WRONG_WATCH);
 

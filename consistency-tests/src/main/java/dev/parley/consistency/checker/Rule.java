@@ -16,6 +16,8 @@ public enum Rule {
     OUTLIVED("A revocation ends a lease, together with its keys and locks"),
     ENDLESS("A lease that nobody renews expires, together with its keys and locks"),
     PARTLY_EXPIRED("All keys of a lease are deleted in one revision"),
+    IGNORED_RENEWAL("A renewal that is acknowledged as the TTL ends keeps the lease alive"),
+    REVIVED_LEASE("A lease whose renewal was refused has lost its keys"),
 
     OVERTAKEN("A write with the fence of a former holder is refused"),
     OVERLAPPING_HOLDS("A lock, a leadership or a permit lasts until its release or the end of its lease"),
@@ -59,6 +61,11 @@ public enum Rule {
     FOREIGN_LEASE("The end of a lease deletes no key that has left that lease"),
     STUCK_WAITER("The first waiting client gets a lock, a permit or a leadership after its release"),
     DEPARTED_WAITER("A waiting client that disconnects or loses its lease leaves the queue"),
+    TIMED_OUT_WAITER(
+            "A wait for a lock ends with a grant, or after its timeout with no grant and no place in the queue"),
+    WRONG_OUTCOME("A write with a short timeout is applied if it was acknowledged, and never if it was refused"),
+    IGNORED_ABORT(
+            "A roll-out that is aborted as its last stage ends is either reverted or finished, as the response says"),
     WRONG_ELECTION_STREAM("The stream of an election shows the current leader, and then each change"),
     NOT_APPLIED("A change waits for the members that applied asks for, and those members show it"),
     IGNORED_QUORUM("A change with quorum=all needs the ack of every member"),

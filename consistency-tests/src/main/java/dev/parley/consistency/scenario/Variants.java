@@ -144,6 +144,14 @@ public final class Variants {
                     "votes count after their proposal has ended",
                     listed("short-patience", "config", SHORT, 8, 100, Setups::farAway)),
             variant(
+                    "ignored-renewal",
+                    "an expiry ignores a renewal of the last moment",
+                    listed("late-renewals", "lease", LONG, 10, 150, Setups::threeNodes)),
+            variant(
+                    "applied-proposal",
+                    "applied=all waits for the revision of the proposal instead of the commit",
+                    listed("repeated-probes", "probes", LONG, 10, 150, Setups::threeNodes)),
+            variant(
                     "ignored-labels",
                     "a roll-out reaches clients that lack its labels",
                     listed("staged", "rollout", SHORT, 8, 100, Setups::oneNode)),

@@ -12,20 +12,23 @@ import dev.parley.consistency.client.Reply;
 import dev.parley.consistency.json.Json;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** Probes of the parameters of a change, of schemas, and of the configuration's past. */
 final class ConfigProbes {
     static final List<PromiseProbe> ALL = List.of(
-            PromiseProbe.always("applied", ConfigProbes::applied),
+            PromiseProbe.narrow("applied", ConfigProbes::applied),
+            PromiseProbe.narrowAndLasting("applied-puts", ConfigProbes::appliedPuts),
+            PromiseProbe.narrowAndLasting("racing-config-retry", ConfigProbes::racingRetry),
             PromiseProbe.always("quorum", ConfigProbes::quorum),
             PromiseProbe.always("config-retries", ConfigProbes::retries),
             PromiseProbe.always("config-past", ConfigProbes::past),
-            PromiseProbe.always("unchanged", ConfigProbes::unchanged),
-            PromiseProbe.always("schema-race", ConfigProbes::schemaRace),
-            PromiseProbe.always("service-schema-race", ConfigProbes::serviceSchemaRace),
-            PromiseProbe.always("nesting-race", ConfigProbes::nestingRace));
+            PromiseProbe.narrow("unchanged", ConfigProbes::unchanged),
+            PromiseProbe.narrow("schema-race", ConfigProbes::schemaRace),
+            PromiseProbe.narrow("service-schema-race", ConfigProbes::serviceSchemaRace),
+            PromiseProbe.narrow("nesting-race", ConfigProbes::nestingRace));
+
+    private static final int APPLIED_PUTS = 12;
 
     private ConfigProbes() {}
 
@@ -57,20 +60,7 @@ final class ConfigProbes {
     private static void applied(ProbeSession probe) {
         boolean isForAll = probe.random().nextInt(3) > 0;
         for (ProbeRequest change : changes(probe, "?timeout=2s&applied=" + (isForAll ? "all" : "majority"))) {
-            long sent = System.nanoTime();
-            Reply reply = probe.write(change);
-            long shown = revision(probe.read("/v1/config?consistency=stale&prefix=" + probe.name() + "/"));
-            Json status = probe.read("/v1/status").json();
-            // A node that has restarted meanwhile applies the change again.
-            long uptime = status.get("uptime_seconds").asLong(0);
-            probe.require(TimeUnit.SECONDS.toNanos(uptime) > System.nanoTime() - sent, "the node has just started");
-            if (reply.member("applied").members().containsKey(status.get("node").asText())) {
-                probe.expect(
-                        Rule.NOT_APPLIED,
-                        "The revision of a node that had confirmed " + change,
-                        Math.max(revision(reply), shown),
-                        shown);
-            }
+            Reply reply = changeAndReadStale(probe, change);
             if (reply.status() != 202 && reply.member("proposal") instanceof Json.Text(String id)) {
                 List<String> missing =
                         voters(probe.read("/v1/config-proposals/" + id).json());
@@ -83,6 +73,35 @@ final class ConfigProbes {
                         missing.size());
             }
         }
+    }
+
+    /** A node that confirms too early lags for only a moment, so this probe does nothing but try that moment. */
+    private static void appliedPuts(ProbeSession probe) {
+        for (int value = 0; value < APPLIED_PUTS; value++) {
+            changeAndReadStale(probe, put(probe.entry("a") + "?timeout=2s&applied=all", Integer.toString(value)));
+        }
+    }
+
+    /** Makes a change, and expects the other node to show it at once if that node has confirmed it. */
+    private static Reply changeAndReadStale(ProbeSession probe, ProbeRequest change) {
+        String stale = "/v1/config?consistency=stale&prefix=" + probe.name() + "/";
+        long sent = System.nanoTime();
+        Reply reply = probe.write(change);
+        long shown = revision(probe.read(stale));
+        // A node that has restarted meanwhile applies the change again.
+        String other = probe.requireRunningSince(probe.other(), sent);
+        if (reply.member("applied").members().containsKey(other)) {
+            probe.expect(
+                    Rule.NOT_APPLIED,
+                    "The revision of a node that had confirmed " + change,
+                    Math.max(revision(reply), shown),
+                    shown);
+        }
+        return reply;
+    }
+
+    private static void racingRetry(ProbeSession probe) {
+        KeyProbes.raceWithRetry(probe, put(probe.entry("a"), "1").with("Idempotency-Key", probe.name()), "revision");
     }
 
     private static List<String> voters(Json proposal) {

@@ -5,6 +5,7 @@ import dev.parley.consistency.checker.Checkers;
 import dev.parley.consistency.client.ConfigHistory;
 import dev.parley.consistency.client.NodeClient;
 import dev.parley.consistency.client.Reply;
+import dev.parley.consistency.history.HistoryEvent;
 import dev.parley.consistency.json.Json;
 import dev.parley.consistency.workload.ConfigWatches.Form;
 import java.util.ArrayList;
@@ -41,6 +42,7 @@ public final class ConfigWorkload implements Workload {
     private final String application;
     private final String prefix;
     private final AtomicLong changes = new AtomicLong();
+    private final VoteTimeout voteTimeout = new VoteTimeout();
 
     /** The revision of the last acknowledged put to each path, or 0 after a deletion. Other clients' changes make it stale, as intended. */
     private final Map<String, Long> modRevisions = new ConcurrentHashMap<>();
@@ -68,8 +70,8 @@ public final class ConfigWorkload implements Workload {
     @Override
     public Call next(int client, Random random) {
         String path = pathIn(LAYERS.get(random.nextInt(LAYERS.size())), random);
-        String asked = "?timeout=" + (100 + random.nextInt(random.nextInt(3) == 0 ? 1_900 : 300)) + "ms&quorum="
-                + (random.nextInt(3) == 0 ? "all" : "majority");
+        String quorum = "ms&quorum=" + (random.nextInt(3) == 0 ? "all" : "majority");
+        String asked = "?timeout=" + (100 + random.nextInt(random.nextInt(3) == 0 ? 1_900 : 300)) + quorum;
         boolean isConditional = random.nextInt(3) == 0;
         return switch (random.nextInt(12)) {
             case 0 -> new Call("read", path, Json.NULL, node -> read(node, path));
@@ -78,8 +80,18 @@ public final class ConfigWorkload implements Workload {
             case 4, 5 -> release(random, asked, isConditional);
             case 6 -> rollback(recentRevision(random), asked);
             case 7 -> watch(random);
+            case 8, 9 -> aimed(single("set", path, "?timeout=" + voteTimeout.nextMillis(random) + quorum, false));
             default -> single("set", path, asked, isConditional);
         };
+    }
+
+    /** Lets the outcome of a change correct the timeout of the next one. */
+    private Call aimed(Call change) {
+        return new Call(change.f(), change.key(), change.value(), node -> {
+            Completion completion = change.perform().apply(node);
+            voteTimeout.record(completion.type() == HistoryEvent.Type.OK);
+            return completion;
+        });
     }
 
     private String pathIn(String layer, Random random) {

@@ -25,6 +25,10 @@ enum Contest {
         this.exclusiveTerms = exclusiveTerms;
     }
 
+    static Contest any(ProbeSession probe) {
+        return values()[probe.random().nextInt(values().length)];
+    }
+
     String path(String name) {
         return "/v1/" + collection + "/" + name;
     }

@@ -33,6 +33,9 @@ final class GossipProbes {
 
     private static final int MESSAGES = 20;
 
+    /** These probes run once, so each repeats its own races. */
+    private static final int MOVES = 24;
+
     /** The messages of all rounds fit on one page of a room. */
     private static final int ROUNDS = 10;
 
@@ -90,19 +93,18 @@ final class GossipProbes {
                 () -> Optional.of(events(stream).size() >= count));
     }
 
-    /** One member renews through both nodes with other data. The other member leaves through a node that has hardly heard of it. */
+    /** One member renews through both nodes with other data. The other members leave through a node that has hardly heard of them. */
     private static void movingMember(ProbeSession probe) {
         String members = group(probe) + "/members/";
         probe.removeAtEnd(members + "moving");
-        probe.removeAtEnd(members + "brief");
         LiveStream stream = probe.stream(group(probe) + "/events");
         probe.write(put(members + "moving?ttl=10m", "0"));
         awaitEvents(probe, stream, 1);
-        for (int renewal = 1; renewal <= 4; renewal++) {
+        for (int renewal = 1; renewal <= MOVES; renewal++) {
             probe.succeed(
                     renewal % 2 == 0 ? probe.own() : probe.other(),
                     put(members + "moving?ttl=10m", Integer.toString(renewal)));
-            LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
+            LockSupport.parkNanos(Duration.ofMillis(probe.random().nextInt(20)).toNanos());
         }
         probe.succeed(probe.other(), delete(members + "moving"));
         awaitEvents(probe, stream, 2);
@@ -113,11 +115,15 @@ final class GossipProbes {
                 "The events of a member that moved",
                 List.of("joined", "left", "message"),
                 events(stream));
-        probe.write(put(members + "brief?ttl=10m", "0"));
-        probe.succeed(probe.other(), delete(members + "brief"));
+        for (int number = 0; number < MOVES; number++) {
+            String brief = members + "brief-" + number;
+            probe.removeAtEnd(brief);
+            probe.write(put(brief + "?ttl=10m", "0"));
+            probe.succeed(probe.other(), delete(brief));
+        }
         probe.expectEventually(
                 Rule.ENDLESS_MEMBER,
-                "After the member had left through another node, its own node listed it",
+                "After the members had left through another node, their own node listed one",
                 () -> hasMembers(probe.own(), group(probe)).map(has -> !has));
     }
 

@@ -12,25 +12,29 @@ import dev.parley.consistency.client.NodeClient;
 import dev.parley.consistency.client.Pages;
 import dev.parley.consistency.client.Reply;
 import dev.parley.consistency.json.Json;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Probes of reads in the past, listings, conditions, transactions and retries. */
 final class KeyProbes {
     static final List<PromiseProbe> ALL = List.of(
-            PromiseProbe.always("current-reads", KeyProbes::currentReads),
+            PromiseProbe.narrow("current-reads", KeyProbes::currentReads),
             PromiseProbe.always("past-reads", KeyProbes::pastReads),
             PromiseProbe.always("pages", KeyProbes::pages),
-            PromiseProbe.always("min-revision", KeyProbes::minRevision),
-            PromiseProbe.always("key-conditions", KeyProbes::conditions),
+            PromiseProbe.narrow("min-revision", KeyProbes::minRevision),
+            PromiseProbe.narrow("key-conditions", KeyProbes::conditions),
             PromiseProbe.always("transaction", KeyProbes::transaction),
             PromiseProbe.always("bulk", KeyProbes::bulk),
-            PromiseProbe.always("retries", KeyProbes::retries));
+            PromiseProbe.always("retries", KeyProbes::retries),
+            PromiseProbe.narrow("racing-retries", KeyProbes::racingRetries));
 
     private static final long FAR_AHEAD = 1_000_000_000;
+    private static final int RETRY_DELAY_MILLIS_MAX = 10;
 
     private KeyProbes() {}
 
@@ -228,6 +232,28 @@ final class KeyProbes {
                 "The lease of a repeated grant",
                 probe.write(grant).member("id").text(),
                 probe.succeed(probe.other(), grant).member("id").text());
+    }
+
+    private static void racingRetries(ProbeSession probe) {
+        String key = "Idempotency-Key";
+        String transaction = "{'success':[" + putOperation(probe, "a", 2) + "]}";
+        raceWithRetry(probe, put(probe.key("a"), "1").with(key, probe.name() + "-put"), "revision");
+        raceWithRetry(probe, post("/v1/txn", transaction).with(key, probe.name() + "-txn"), "revision");
+        raceWithRetry(probe, post("/v1/leases", "{'ttl':'2s'}").with(key, probe.name() + "-lease"), "id");
+    }
+
+    /** Repeats a write at the other node while the original is under way. Both responses must have the same value in a field. */
+    static void raceWithRetry(ProbeSession probe, ProbeRequest write, String field) {
+        Duration delay = Duration.ofMillis(probe.random().nextInt(RETRY_DELAY_MILLIS_MAX));
+        Future<Reply> retrying = probe.aim(probe.other(), write, Deadline.in(Duration.ZERO), delay);
+        Reply first = probe.write(write);
+        Reply retry = probe.result(retrying);
+        probe.require(retry.success(), "the retry of " + write + " got " + retry.describe());
+        probe.expect(
+                Rule.REPEATED_WRITE,
+                "The " + field + " of a concurrent retry of " + write,
+                first.member(field).text(),
+                retry.member(field).text());
     }
 
     /** Sends a write, sets the item to 2, and repeats the write at the other node. */

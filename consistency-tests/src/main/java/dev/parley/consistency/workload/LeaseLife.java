@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
@@ -64,9 +65,31 @@ final class LeaseLife {
         return Duration.ofNanos(log.elapsedNanos() - renewedNanos);
     }
 
-    /** Notes that a response has just shown the lease or its keys to be gone. */
+    boolean isWithinTtl() {
+        return age().compareTo(ttl) < 0;
+    }
+
+    /** Notes that a response has just shown the lease or its keys to be gone, unless an earlier response has. */
     void noteGone() {
-        facts.put("gone", Json.of(log.elapsedNanos()));
+        facts.putIfAbsent("gone", Json.of(log.elapsedNanos()));
+    }
+
+    boolean hasEndedEarly() {
+        Json gone = facts.get("gone");
+        return gone != null && gone.asLong(0) - renewedNanos < ttl.toNanos();
+    }
+
+    /** Reads a key of the lease, and notes the result. Returns whether the key exists, or nothing if the node did not say. */
+    Optional<Boolean> readKey(String key) {
+        Optional<Boolean> exists = store.get(key).result().map(item -> !item.equals(Store.Item.MISSING));
+        if (exists.isPresent()) {
+            facts.put("read", Json.of(log.elapsedNanos()));
+            facts.put("has_key", Json.of(exists.get()));
+            if (!exists.get()) {
+                noteGone();
+            }
+        }
+        return exists;
     }
 
     /** Notes that a read has just been answered, which began after a confirmed revocation. */

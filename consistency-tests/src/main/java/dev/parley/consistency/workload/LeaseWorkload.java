@@ -16,7 +16,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Keys under a lease of 2 s, which is renewed for a while, and then revoked or abandoned. The client's own clock decides: a key expired early when it is gone although less than the time to
- * live has passed since a successful renewal was sent.
+ * live has passed since a successful renewal was sent. Other leases are {@linkplain LateRenewals renewed as they expire}.
  */
 final class LeaseWorkload implements Workload {
     static final String GUARANTEE = "keys live exactly as long as their lease";
@@ -33,11 +33,12 @@ final class LeaseWorkload implements Workload {
     @Override
     public Call next(int client, Random random) {
         String key = prefix + keys.incrementAndGet();
-        if (random.nextInt(3) == 0) {
-            Duration renewAfter = Duration.ofMillis(random.nextInt(900));
-            return new Call("expire", key, Json.NULL, node -> expire(node, key + "/", renewAfter));
-        }
-        return new Call("live", key, Json.NULL, node -> live(node, key, random));
+        Duration renewAfter = Duration.ofMillis(random.nextInt(900));
+        return switch (random.nextInt(3)) {
+            case 0 -> new Call("expire", key, Json.NULL, node -> expire(node, key + "/", renewAfter));
+            case 1 -> LateRenewals.call(key, TTL, random);
+            default -> new Call("live", key, Json.NULL, node -> live(node, key, random));
+        };
     }
 
     /** Attaches two keys to a lease, renews it once, and waits for its expiry. */
@@ -103,8 +104,8 @@ final class LeaseWorkload implements Workload {
         Store store = life.store();
         for (int round = 0; round < 4; round++) {
             LockSupport.parkNanos(random.nextInt(900) * 1_000_000L);
-            if ((isGone(store, key) && life.age().compareTo(TTL) < 0)
-                    || (life.renew(lease) == Store.Renewal.GONE && life.age().compareTo(TTL) < 0)) {
+            if ((isGone(store, key) && life.isWithinTtl())
+                    || (life.renew(lease) == Store.Renewal.GONE && life.isWithinTtl())) {
                 life.noteGone();
                 life.noteViolation();
                 return "early";
@@ -135,7 +136,7 @@ final class LeaseWorkload implements Workload {
 
     @Override
     public List<RequiredOperation> requiredOperations() {
-        return List.of(RequiredOperation.named("live"));
+        return List.of(RequiredOperation.named("live", LateRenewals.NAME));
     }
 
     @Override

@@ -40,10 +40,6 @@ final class LockProbes {
 
     private LockProbes() {}
 
-    private static Contest anyContest(ProbeSession probe) {
-        return Contest.values()[probe.random().nextInt(Contest.values().length)];
-    }
-
     /** A key belongs to the lease that its last put named, or to none. */
     private static void leaseKeys(ProbeSession probe) {
         String revoked = probe.lease();
@@ -54,7 +50,7 @@ final class LockProbes {
         probe.write(put(probe.key("moved") + "?lease=" + probe.lease(), "2"));
         probe.write(delete(probe.key("recreated")));
         probe.write(put(probe.key("recreated"), "2"));
-        Contest contest = anyContest(probe);
+        Contest contest = Contest.any(probe);
         contest.acquire(probe, probe.name(), revoked);
         probe.write(delete("/v1/leases/" + revoked));
         for (String suffix : List.of("detached", "moved", "recreated")) {
@@ -129,7 +125,7 @@ final class LockProbes {
     }
 
     private static void queue(ProbeSession probe) {
-        Contest contest = anyContest(probe);
+        Contest contest = Contest.any(probe);
         String lease = probe.lease();
         long former = contest.acquire(probe, probe.name(), lease);
         List<Waiter> waiters = new ArrayList<>();
@@ -169,7 +165,7 @@ final class LockProbes {
     }
 
     private static void departedWaiters(ProbeSession probe) {
-        Contest contest = anyContest(probe);
+        Contest contest = Contest.any(probe);
         String path = contest.path(probe.name());
         long token = contest.acquire(probe, probe.name(), probe.lease());
         // A node that dies keeps its waiters queued. This stream then ends too, and with it the wait below.
@@ -194,7 +190,7 @@ final class LockProbes {
 
     /** The waiter waits for most of its TTL, which must begin only at the grant. */
     private static void lateGrant(ProbeSession probe) {
-        Contest contest = anyContest(probe);
+        Contest contest = Contest.any(probe);
         long token = contest.acquire(probe, probe.name(), probe.lease());
         Waiter waiter = enqueue(probe, contest, "late", "'ttl':'" + TTL.toSeconds() + "s'");
         LockSupport.parkNanos(TTL.toNanos() * 4 / 5);
@@ -210,7 +206,7 @@ final class LockProbes {
     }
 
     private static void repeatedAcquisition(ProbeSession probe) {
-        Contest contest = anyContest(probe);
+        Contest contest = Contest.any(probe);
         ProbeRequest byLease = contest.exclusive(probe.name(), "holder", "'lease':'" + probe.lease() + "'");
         ProbeRequest byKey = contest.exclusive(probe.name() + "-keyed", "holder", "'ttl':'10m'")
                 .with("Idempotency-Key", probe.name());

@@ -25,7 +25,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
 /**
- * Members join a group, renew once and fall silent. Users open a chat room at two nodes, as with two tabs behind a load balancer, and close
+ * Members join a group, renew once, some as their TTL ends, and fall silent. Users open a chat room at two nodes, as with two tabs behind a load balancer, and close
  * one connection after the other. Finds members and users that leave too early, or never.
  */
 final class PresenceWorkload implements Workload {
@@ -62,8 +62,11 @@ final class PresenceWorkload implements Workload {
         Duration pause = Duration.ofMillis(random.nextInt(PAUSE_MILLIS_MAX));
         NodeClient other = nodes.get(random.nextInt(nodes.size()));
         boolean keepsOlder = random.nextBoolean();
+        Duration renewAfter = random.nextInt(3) == 0
+                ? TTL.plus(Deadline.offsetsAroundExpiry(1, random).getFirst())
+                : pause;
         return random.nextBoolean()
-                ? new Call("member", name, Json.NULL, node -> member(node, "/v1/groups/" + name, pause))
+                ? new Call("member", name, Json.NULL, node -> member(node, "/v1/groups/" + name, renewAfter))
                 : new Call("tabs", prefix, Json.of(name), node -> tabs(node, other, name, keepsOlder, pause));
     }
 

@@ -22,6 +22,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -209,6 +210,22 @@ final class ProbeSession implements AutoCloseable {
         Future<Reply> first = threads.submit(() -> one.sendTo(own));
         boolean isSecondApplied = isApplied(another.sendTo(other));
         return (isApplied(result(first)) ? 1 : 0) + (isSecondApplied ? 1 : 0);
+    }
+
+    /** Sends a request at an offset from a deadline. Each request has a thread of its own, so a slow one delays no other. */
+    Future<Reply> aim(NodeClient node, ProbeRequest request, Deadline deadline, Duration offset) {
+        return threads.submit(() -> {
+            deadline.await(offset);
+            return request.sendTo(node);
+        });
+    }
+
+    /** Ends the probe if the node has started after the given time, and otherwise returns the name that the node has in the cluster. */
+    String requireRunningSince(NodeClient node, long nanos) {
+        Json status = succeed(node, ProbeRequest.get("/v1/status")).json();
+        long uptime = TimeUnit.SECONDS.toNanos(status.get("uptime_seconds").asLong(0));
+        require(uptime > System.nanoTime() - nanos, "the node has just started");
+        return status.get("node").asText();
     }
 
     <T> Future<T> inBackground(Callable<T> task) {

@@ -4,6 +4,7 @@ import dev.parley.consistency.checker.Checker;
 import dev.parley.consistency.checker.Checkers;
 import dev.parley.consistency.client.NodeClient;
 import dev.parley.consistency.client.Reply;
+import dev.parley.consistency.cluster.Cluster;
 import dev.parley.consistency.json.Json;
 import java.util.Comparator;
 import java.util.List;
@@ -14,14 +15,15 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
- * Runs the {@link PromiseProbe probes} in turn. The other workloads send a few kinds of requests under contention; the probes try each promise
+ * Runs the {@link PromiseProbe probes} in {@link ProbeRounds rounds}. The other workloads send a few kinds of requests under contention; the probes try each promise
  * with every kind of request and every parameter that it covers.
  */
 public final class ProbeWorkload implements Workload {
     static final String GUARANTEE =
             "conditions, fences, retries, waits and streams work in every request that has them";
 
-    private static final List<PromiseProbe> ALL = Stream.of(
+    static final List<PromiseProbe> ALL = Stream.of(
+                    DeadlineProbes.ALL,
                     KeyProbes.ALL,
                     WatchProbes.ALL,
                     FenceProbes.ALL,
@@ -42,6 +44,7 @@ public final class ProbeWorkload implements Workload {
     private final Set<String> leftovers = ConcurrentHashMap.newKeySet();
 
     private volatile List<NodeClient> nodes = List.of();
+    private volatile ProbeRounds rounds;
 
     ProbeWorkload(String prefix) {
         this(prefix, ALL);
@@ -50,6 +53,7 @@ public final class ProbeWorkload implements Workload {
     private ProbeWorkload(String prefix, List<PromiseProbe> probes) {
         this.prefix = prefix;
         this.probes = probes;
+        this.rounds = ProbeRounds.of(probes, true);
     }
 
     /** Returns the names of all probes. */
@@ -67,6 +71,11 @@ public final class ProbeWorkload implements Workload {
     }
 
     @Override
+    public void attach(Cluster cluster) {
+        rounds = ProbeRounds.of(probes, cluster.isBorrowed());
+    }
+
+    @Override
     public boolean prepare(List<NodeClient> all) {
         nodes = all;
         return true;
@@ -74,18 +83,13 @@ public final class ProbeWorkload implements Workload {
 
     @Override
     public Call next(int client, Random random) {
-        while (true) {
-            PromiseProbe probe = probes.get((int) (turns.getAndIncrement() % probes.size()));
-            if (!probe.needsHealthyCluster()) {
-                return call(probe, random.nextLong());
-            }
-        }
+        return call(rounds.at(turns.getAndIncrement()), random.nextLong());
     }
 
     /** A run also completes the probes for which it was too short, so that it judges every promise. */
     @Override
     public List<Call> lastReads() {
-        return probes.stream()
+        return rounds.all().stream()
                 .filter(probe -> !completed.contains(probe))
                 .map(probe -> call(probe, turns.getAndIncrement()))
                 .toList();

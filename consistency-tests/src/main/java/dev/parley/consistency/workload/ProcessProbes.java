@@ -14,7 +14,7 @@ final class ProcessProbes {
     static final List<PromiseProbe> ALL = List.of(
             PromiseProbe.always("removed-singleton", ProcessProbes::removed),
             PromiseProbe.always("stopped-singleton", ProcessProbes::stopped),
-            PromiseProbe.always("registration-race", ProcessProbes::registrationRace));
+            PromiseProbe.narrow("registration-race", ProcessProbes::registrationRace));
 
     private ProcessProbes() {}
 

@@ -24,13 +24,13 @@ import java.util.stream.IntStream;
 /** Probes of the forms of a watch and of the reads that wait for a change, for keys and for the configuration. */
 final class WatchProbes {
     static final List<PromiseProbe> ALL = List.of(
-            PromiseProbe.always("initial-watch", probe -> initial(probe, Space.KEYS)),
-            PromiseProbe.always("initial-config-watch", probe -> initial(probe, Space.CONFIG)),
+            PromiseProbe.narrow("initial-watch", probe -> initial(probe, Space.KEYS)),
+            PromiseProbe.narrow("initial-config-watch", probe -> initial(probe, Space.CONFIG)),
             PromiseProbe.always("socket-watch", WatchProbes::socket),
             PromiseProbe.always("filtered-watch", WatchProbes::filtered),
             PromiseProbe.always("polled-watch", WatchProbes::polled),
-            PromiseProbe.always("waiting-read", WatchProbes::waitingRead),
-            PromiseProbe.always("waiting-config-read", WatchProbes::waitingConfigRead));
+            PromiseProbe.narrow("waiting-read", WatchProbes::waitingRead),
+            PromiseProbe.narrow("waiting-config-read", WatchProbes::waitingConfigRead));
 
     private static final int RACING_WRITES = 6;
 

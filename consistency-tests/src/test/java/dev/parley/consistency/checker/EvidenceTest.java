@@ -139,7 +139,8 @@ final class EvidenceTest {
         live("{'requested':0,'renewed':[5],'read_after_revocation':9}");
         succeed("expire", "{'happened':false,'healthy_ms':0,'partly':false}");
         assertEquals(
-                json("{'early':2,'outlived':1,'endless':0,'partly-expired':0}").members(),
+                json("{'early':2,'outlived':1,'endless':0,'partly-expired':0,'ignored-renewal':0,'revived-lease':0}")
+                        .members(),
                 check("leases").applications());
     }
 

@@ -43,6 +43,14 @@ record PlantedBug(String name, String workload, String kind, Lie lie) {
     private static List<PlantedBug> leases() {
         return List.of(
                 bug("renewals are ignored", "lease", Rule.EARLY, request("POST .*:keepalive", Exchange::swallow)),
+                bug(
+                        "late renewals are ignored",
+                        "lease",
+                        Rule.IGNORED_RENEWAL,
+                        request("POST .*:keepalive", Exchange::swallow)),
+                bug("a renewal is called too late", "lease", Rule.REVIVED_LEASE, response("POST .*:keepalive", sent -> {
+                    sent.status = 404;
+                })),
                 bug("revocations are ignored", "lease", Rule.OUTLIVED, new Lie("DELETE .*", Exchange::swallow, sent -> {
                     sent.status = 204;
                     sent.response = "";

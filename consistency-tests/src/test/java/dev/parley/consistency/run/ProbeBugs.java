@@ -31,6 +31,52 @@ final class ProbeBugs {
                     "waiting-read",
                     Rule.SLEEPING_READ,
                     target("GET /v1/kv/.*", "$", "-beside")),
+            bug("a late abort is lost", "stage-end", Rule.IGNORED_ABORT, request("POST .*:abort", Exchange::swallow)),
+            bug(
+                    "an expiry deletes a key that has just left",
+                    "lease-end",
+                    Rule.FOREIGN_LEASE,
+                    request("PUT .*/left-.*", Exchange::swallow)),
+            bug("an expiry misses a new key", "lease-end", Rule.ENDLESS, target("PUT .*/joined-.*", "\\?.*", "")),
+            bug(
+                    "a member's late renewal is lost",
+                    "member-end",
+                    Rule.EARLY_LEFT,
+                    request("PUT .*ttl=5s", Exchange::swallow)),
+            bug(
+                    "a late grant is called a timeout",
+                    "wait-timeout",
+                    Rule.TIMED_OUT_WAITER,
+                    response(ACQUISITION, sent -> {
+                        sent.status = sent.body.contains("waiter") ? 409 : sent.status;
+                    })),
+            bug(
+                    "a poll that times out skips a change",
+                    "poll-timeout",
+                    Rule.WRONG_WATCH,
+                    target("GET /v1/watch.*", "$", "&filter=delete")),
+            bug(
+                    "a slow write is called refused",
+                    "write-timeout",
+                    Rule.WRONG_OUTCOME,
+                    response("PUT .*timeout=.*", sent -> {
+                        sent.status = 503;
+                    })),
+            bug(
+                    "a concurrent retry is applied",
+                    "racing-retries",
+                    Rule.REPEATED_WRITE,
+                    withoutHeader("POST /v1/txn", "idempotency-key")),
+            bug(
+                    "a concurrent retry is proposed",
+                    "racing-config-retry",
+                    Rule.REPEATED_WRITE,
+                    withoutHeader(CONFIG_CHANGE, "idempotency-key")),
+            bug(
+                    "a node lags after a put",
+                    "applied-puts",
+                    Rule.NOT_APPLIED,
+                    olderRevision("GET .*consistency=stale.*")),
             bug("a count is stale", "current-reads", Rule.STALE_READ, olderRevision("GET .*count_only.*")),
             bug(
                     "a listing ignores its revision",
