@@ -3,6 +3,7 @@ package dev.parley.consistency.cli;
 import dev.parley.consistency.checker.Validity;
 import dev.parley.consistency.cluster.NodeBuild;
 import dev.parley.consistency.maintenance.MaintenanceRun;
+import dev.parley.consistency.procedures.ProceduresRun;
 import dev.parley.consistency.scenario.Soak;
 import dev.parley.consistency.scenario.Soaks;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -74,6 +76,13 @@ final class SoakCommand implements Callable<Integer> {
                     + " Default: restarts and neighbours.")
     private List<String> actions = List.of();
 
+    @Option(
+            names = "--upgrade-from",
+            paramLabel = "FILE",
+            description = "The jar of a former release. A third of the seeds of the soak test procedures then begin"
+                    + " with that release, and upgrade the cluster. Default: no upgrade.")
+    private Optional<Path> formerJar = Optional.empty();
+
     @Option(names = "--out", paramLabel = "FILE.md", description = "Write the table of results to this file as well.")
     private Path out;
 
@@ -93,6 +102,12 @@ final class SoakCommand implements Callable<Integer> {
             throw Usage.error(spec, "--actions requires --only " + MaintenanceRun.NAME);
         }
         Usage.check(spec, () -> new MaintenanceRun(actions, line -> {}));
+        if (formerJar.isPresent() && !names.isEmpty() && !names.contains(ProceduresRun.NAME)) {
+            throw Usage.error(spec, "--upgrade-from applies only to the soak test " + ProceduresRun.NAME);
+        }
+        if (formerJar.isPresent() && !Files.isRegularFile(formerJar.get())) {
+            throw Usage.error(spec, "the jar " + formerJar.get() + " of --upgrade-from does not exist");
+        }
         if (rounds != null && rounds < 1) {
             throw Usage.error(spec, "--rounds must be at least 1");
         }
@@ -100,7 +115,7 @@ final class SoakCommand implements Callable<Integer> {
         long chosen = seed.seed();
         Path directory = output.directory("soak");
         List<Soak.Result> results = new ArrayList<>();
-        for (Soak soak : Soaks.all(actions)) {
+        for (Soak soak : Soaks.all(actions, formerJar)) {
             if (names.isEmpty() || names.contains(soak.name())) {
                 int times = rounds == null ? soak.rounds() : rounds;
                 results.add(soak.run(build, directory.resolve(soak.name()), times, Soak.RATE, chosen, line -> {

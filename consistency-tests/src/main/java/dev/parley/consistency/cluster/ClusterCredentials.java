@@ -1,12 +1,14 @@
 package dev.parley.consistency.cluster;
 
 import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.WebSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,6 +18,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 
 /** What a client needs for a cluster with TLS and access control: the CA of the nodes, and a token. */
 public final class ClusterCredentials {
@@ -29,6 +32,7 @@ public final class ClusterCredentials {
             "PARLEY_CERTIFICATE_KEY_FILE",
             "PARLEY_CERTIFICATE_PASSWORD_FILE");
     private static final Pattern TOKEN = Pattern.compile("(?:Authorization: Bearer |(?=eyJ))([!-~]+)");
+    private static final int HANDSHAKE_TIMEOUT_MILLIS = 5_000;
 
     private final Optional<SSLContext> tls;
     private final Map<String, String> headers;
@@ -113,6 +117,21 @@ public final class ClusterCredentials {
     /** Returns a context that trusts the nodes, if they use TLS. */
     public Optional<SSLContext> tls() {
         return tls;
+    }
+
+    /** Whether a new connection to a node is trusted, and gets the first certificate in this file. */
+    public boolean isPresented(URI node, Path certificateFile) {
+        // A shared context would resume a session, and report that session's certificate.
+        SSLContext fresh = fromEnvironment(environment).tls().orElseThrow();
+        try (var socket = (SSLSocket) fresh.getSocketFactory().createSocket(node.getHost(), node.getPort())) {
+            socket.setSoTimeout(HANDSHAKE_TIMEOUT_MILLIS);
+            return socket.getSession().getPeerCertificates()[0].equals(
+                    TlsFiles.certificates(certificateFile).getFirst());
+        } catch (IOException notConnected) {
+            return false;
+        } catch (GeneralSecurityException damaged) {
+            throw new ClusterException(certificateFile + " cannot be used", damaged);
+        }
     }
 
     /** Returns a builder for an HTTP client that trusts the nodes. */

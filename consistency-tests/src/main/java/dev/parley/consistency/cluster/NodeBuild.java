@@ -63,7 +63,7 @@ public record NodeBuild(Path java, Path jar, Optional<Path> overlay, String imag
     }
 
     /** Returns the command for a tool of the release, such as {@code verify}. Its classes are never those of the overlay. */
-    List<String> operatorCommand(String... arguments) {
+    public List<String> operatorCommand(String... arguments) {
         List<String> command = jvmOfRelease("256m");
         command.addAll(List.of("-jar", jar.toString()));
         command.addAll(List.of(arguments));

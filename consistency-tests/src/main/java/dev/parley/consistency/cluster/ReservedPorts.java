@@ -11,6 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
 
 /**
  * Ports of this machine that belong to one cluster until it is closed, also while the node that uses a port is down.
@@ -23,6 +24,9 @@ public final class ReservedPorts implements AutoCloseable {
     private static final int FIRST = 12_000;
 
     private static final int COUNT = 5_000;
+
+    /** From this port on, Linux gives ports to outgoing connections. */
+    private static final int FIRST_OUTGOING = 32_768;
 
     /** Never closed, because closing any channel of a file releases all locks that the process has on it. */
     private static final FileChannel CHANNEL =
@@ -54,6 +58,39 @@ public final class ReservedPorts implements AutoCloseable {
             }
         }
         throw new ClusterException("no port from " + FIRST + " to " + (FIRST + COUNT - 1) + " is free");
+    }
+
+    /** The ports of a node whose ZooKeeper server has the usual distances from its HTTP port. */
+    public record NodePorts(int http) {
+        public int client() {
+            return http + 10_000;
+        }
+
+        public int quorum() {
+            return http + 15_000;
+        }
+
+        public int election() {
+            return http + 20_000;
+        }
+    }
+
+    /**
+     * Reserves an HTTP port, and the ports that a node derives from it.
+     *
+     * @throws ClusterException when all are taken
+     */
+    public NodePorts takeForNode() {
+        int count = FIRST_OUTGOING - new NodePorts(FIRST).election();
+        for (int tries = 0; tries < count; tries++) {
+            var ports = new NodePorts(FIRST + Math.floorMod(next + tries - FIRST, count));
+            if (IntStream.of(ports.http(), ports.client(), ports.quorum(), ports.election())
+                    .allMatch(this::reserve)) {
+                return ports;
+            }
+        }
+        throw new ClusterException(
+                "no port from " + FIRST + " to " + (FIRST + count - 1) + " is free together with those of ZooKeeper");
     }
 
     /** Reserves several ports. */

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** Runs commands on this machine, for up to 60 s each. */
-final class Shell {
+public final class Shell {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private Shell() {}
@@ -21,7 +21,7 @@ final class Shell {
      *
      * @param output standard output and errors
      */
-    record Ended(int exit, String output) {}
+    public record Ended(int exit, String output) {}
 
     /** Runs a command and returns its output. Throws a {@link ClusterException} when it fails. */
     static String run(List<String> command) {
@@ -54,7 +54,7 @@ final class Shell {
     }
 
     /** Runs a command and returns its result, also when it fails. */
-    static Ended end(List<String> command) {
+    public static Ended end(List<String> command) {
         return end(new ProcessBuilder(command).redirectErrorStream(true), Process::getInputStream);
     }
 

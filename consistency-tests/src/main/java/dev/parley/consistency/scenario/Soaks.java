@@ -9,11 +9,15 @@ import dev.parley.consistency.fault.ProcessFault;
 import dev.parley.consistency.fault.ProcessFault.Targets;
 import dev.parley.consistency.fault.Signal;
 import dev.parley.consistency.maintenance.MaintenanceRun;
+import dev.parley.consistency.procedures.ProceduresRun;
+import dev.parley.consistency.run.RepeatOptions;
 import dev.parley.consistency.run.TestBed;
 import dev.parley.consistency.scenario.Soak.Start;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -194,14 +198,30 @@ public final class Soaks {
         return all(List.of());
     }
 
-    /** @param actions limits the soak {@code maintenance} to these actions or groups of actions, unless it is empty */
     public static List<Soak> all(List<String> actions) {
+        return all(actions, Optional.empty());
+    }
+
+    /**
+     * @param actions limits the soak {@code maintenance} to these actions or groups of actions, unless it is empty
+     * @param formerJar the release from which the soak {@code procedures} upgrades
+     */
+    public static List<Soak> all(List<String> actions, Optional<Path> formerJar) {
         var maintenance = new Soak(
                 MaintenanceRun.NAME,
                 "restarts nodes and adds greedy clients; no call of other clients may fail; requires Docker",
                 5,
                 Ability.NETWORK,
                 new MaintenanceScript(actions));
-        return Stream.concat(OF_FAULTS.stream(), Stream.of(maintenance)).toList();
+        var procedures = new Soak(
+                ProceduresRun.NAME,
+                "performs the manual's procedures, such as a restore or a promotion, in a random order",
+                8,
+                Ability.VOTERS,
+                order -> order.report(
+                        ProceduresRun.run(
+                                order.bed(), formerJar, order.directory(), order.rounds(), order.seed(), order.progress()),
+                        formerJar.map(jar -> " --upgrade-from" + RepeatOptions.argument(jar.toString())).orElse("")));
+        return Stream.concat(OF_FAULTS.stream(), Stream.of(maintenance, procedures)).toList();
     }
 }
