@@ -87,7 +87,7 @@ public final class HistoryRule {
         return others.stream()
                 .filter(other -> other.sender().cluster().equals(own.sender().cluster()))
                 .filter(other -> sharesLog(other)
-                        ? own.divergesFrom(other) || missedVoterChange(own, other) || missedVoterChange(other, own)
+                        ? own.divergesFrom(other) || missedVoterChange(own, other) || stoppedAfterMissedChange(other)
                         : hasJoined(other) || isRival(other))
                 .toList();
     }
@@ -129,6 +129,14 @@ public final class HistoryRule {
                 && other.phase() != Phase.FOUNDING
                 && voters.ids().equals(Set.of(voters.self()))
                 && other.voters().version() > voters.proposedVersion();
+    }
+
+    /**
+     * The report of a running node may be older than a change of the voters that this node has seen since. Only that node can tell whether
+     * it has missed the change, and it stops if so.
+     */
+    private boolean stoppedAfterMissedChange(HistoryReport other) {
+        return other.phase() == Phase.STOPPED && missedVoterChange(other, own);
     }
 
     private boolean speaksForTheLog(HistoryReport other) {

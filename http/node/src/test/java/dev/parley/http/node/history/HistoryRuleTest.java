@@ -144,7 +144,23 @@ final class HistoryRuleTest {
             HistoryReport founder = node(new VoterList(0, 0, Set.of(1), 1, false), chain);
             assertYields(Cause.SUPERSEDED, founder, grown);
             assertContinues(grown, founder);
-            assertEquals(List.of(founder), new HistoryRule(grown, List.of(founder)).conflicts());
+            assertEquals(List.of(grown), new HistoryRule(founder, List.of(grown)).conflicts());
+            HistoryReport stopped = in(Phase.STOPPED, founder);
+            assertEquals(List.of(stopped), new HistoryRule(grown, List.of(stopped)).conflicts());
+        }
+        HistoryReport diverged = node(new VoterList(0, 0, Set.of(1), 1, false), LEFT);
+        assertEquals(List.of(diverged), new HistoryRule(grown, List.of(diverged)).conflicts());
+    }
+
+    /** A node keeps a report for some seconds, and a restored node gets its second voter within that time. */
+    @Test
+    void theOnlyVotersReportFromBeforeAPromotionRaisesNoAlarm() {
+        HistoryReport earlier = node(new VoterList(1, 1, Set.of(1), 1, true), SHARED);
+        for (int self : List.of(0, 2)) {
+            for (HistoryChain chain : List.of(RIGHT, HistoryChain.EMPTY)) {
+                HistoryReport current = node(new VoterList(7, 7, Set.of(1, 2), self, false), chain);
+                assertEquals(List.of(), new HistoryRule(current, List.of(earlier)).conflicts());
+            }
         }
     }
 
