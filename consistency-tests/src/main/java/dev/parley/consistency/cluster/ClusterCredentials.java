@@ -125,8 +125,9 @@ public final class ClusterCredentials {
         SSLContext fresh = fromEnvironment(environment).tls().orElseThrow();
         try (var socket = (SSLSocket) fresh.getSocketFactory().createSocket(node.getHost(), node.getPort())) {
             socket.setSoTimeout(HANDSHAKE_TIMEOUT_MILLIS);
-            return socket.getSession().getPeerCertificates()[0].equals(
-                    TlsFiles.certificates(certificateFile).getFirst());
+            return socket.getSession()
+                    .getPeerCertificates()[0]
+                    .equals(TlsFiles.certificates(certificateFile).getFirst());
         } catch (IOException notConnected) {
             return false;
         } catch (GeneralSecurityException damaged) {

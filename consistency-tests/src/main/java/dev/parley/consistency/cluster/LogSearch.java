@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Finds lines in the log files of a node. */
-final class LogSearch {
+public final class LogSearch {
     private static final List<String> OLDEST_FIRST =
             List.of("parley.log.3", "parley.log.2", "parley.log.1", "parley.log");
 
@@ -24,7 +24,7 @@ final class LogSearch {
         return found;
     }
 
-    static List<String> inFile(Path file, String text) {
+    public static List<String> inFile(Path file, String text) {
         // A kill or a full disk can cut a character in two, which a UTF-8 decoder would refuse.
         try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
             return lines.filter(line -> line.contains(text)).toList();

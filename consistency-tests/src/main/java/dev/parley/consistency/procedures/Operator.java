@@ -6,6 +6,7 @@ import dev.parley.consistency.cluster.ClusterCredentials;
 import dev.parley.consistency.cluster.ClusterException;
 import dev.parley.consistency.cluster.Directories;
 import dev.parley.consistency.cluster.LocalMachine;
+import dev.parley.consistency.cluster.LogSearch;
 import dev.parley.consistency.cluster.Machine;
 import dev.parley.consistency.cluster.NodeBuild;
 import dev.parley.consistency.cluster.Polling;
@@ -182,9 +183,12 @@ final class Operator implements AutoCloseable {
     void awaitReady(String node) {
         NodeClient client = client(node);
         note("ready " + client.base());
-        await("not-ready", () -> MachineProbe.isReady(client)
-                ? Optional.empty()
-                : Optional.of(node + " was not ready: " + lastOutput(started(node).machine())));
+        await(
+                "not-ready",
+                () -> MachineProbe.isReady(client)
+                        ? Optional.empty()
+                        : Optional.of(node + " was not ready: "
+                                + lastOutput(started(node).machine())));
         readyAfterMillis.add(
                 Duration.ofNanos(System.nanoTime() - started(node).nanos()).toMillis());
     }
@@ -251,6 +255,13 @@ final class Operator implements AutoCloseable {
                         machine.name() + " exited with " + machine.exitCodes().getLast() + ": " + lastOutput(machine));
             }
         }
+    }
+
+    /** Returns the lines that contain a text, from the logs of the running nodes, including those of their earlier starts. */
+    List<String> searchLogs(String text) {
+        return running.keySet().stream()
+                .flatMap(node -> LogSearch.inFile(logs.resolve(node + ".log"), text).stream())
+                .toList();
     }
 
     /** A node prints why it waits or exits in a line that begins with the program's name. */

@@ -80,7 +80,14 @@ public final class ProceduresRun {
                         + ":\n" + script);
             }
             var outcome = new RunOutcome(
-                    new Plan(NAME, List.of("stop", "kill"), Duration.ZERO, 1, PromisedWrites.RATE, seed, Operator.TIMEOUT),
+                    new Plan(
+                            NAME,
+                            List.of("stop", "kill"),
+                            Duration.ZERO,
+                            1,
+                            PromisedWrites.RATE,
+                            seed,
+                            Operator.TIMEOUT),
                     "local processes with TLS and access control",
                     GUARANTEE,
                     recorder.history(),
@@ -99,6 +106,9 @@ public final class ProceduresRun {
             writes.resume();
             settle(ClusterModel.founded());
             plan.forEach(this::perform);
+            activity = "the final check";
+            // The command exits with 1 if it finds an error.
+            operator.retry(runbook.at(plan.getLast().contact(), "doctor"));
             return Verdict.valid();
         } catch (ProcedureFailure failure) {
             return Verdict.invalid(List.of(finding(failure.kind(), failure)));
@@ -121,8 +131,6 @@ public final class ProceduresRun {
         operator.note("\n# Step " + (completed + 1) + ": " + step.procedure().describe() + ".");
         during("procedure", step.procedure().describe(), () -> runbook.perform(step));
         settle(cluster);
-        // The command exits with 1 if it finds an error.
-        operator.retry(runbook.at(step.contact(), "doctor"));
         for (Outage outage : step.outages()) {
             String stopped = String.join(" and ", outage.voters());
             activity = "the outage of " + stopped + " after " + title;
@@ -130,9 +138,22 @@ public final class ProceduresRun {
             during(outage.isCrash() ? "kill" : "stop", stopped, () -> survive(outage, cluster));
             settle(cluster);
         }
+        activity = title;
+        requireNoAlarm();
         completed++;
-        progress.accept(title + " took " + Duration.ofNanos(System.nanoTime() - begun).toSeconds() + " s; the voters are "
-                + String.join(", ", cluster.voters()));
+        progress.accept(
+                title + " took " + Duration.ofNanos(System.nanoTime() - begun).toSeconds() + " s; the voters are "
+                        + String.join(", ", cluster.voters()));
+    }
+
+    /** An alarm can end before the next check sees it, but an operator has been paged by then. */
+    private void requireNoAlarm() {
+        operator.searchLogs("level=ERROR").stream()
+                .filter(line -> line.contains("parley doctor"))
+                .findFirst()
+                .ifPresent(line -> {
+                    throw new ProcedureFailure("false-alarm", "a node logged " + line);
+                });
     }
 
     private void survive(Outage outage, ClusterModel cluster) {
@@ -177,10 +198,12 @@ public final class ProceduresRun {
         node.send("GET", "/v1/members?all=true")
                 .member("members")
                 .items()
-                .forEach(member -> listed.put(member.get("id").asText(), member.get("voter").isTrue()));
+                .forEach(member -> listed.put(
+                        member.get("id").asText(), member.get("voter").isTrue()));
         return listed.equals(expected)
                 ? Optional.empty()
-                : Optional.of(node.name() + " listed the members and their votes as " + listed + ", not as " + expected);
+                : Optional.of(
+                        node.name() + " listed the members and their votes as " + listed + ", not as " + expected);
     }
 
     /** Records an action as a band in the report's plots. */

@@ -105,7 +105,9 @@ final class PromisedWrites implements AutoCloseable {
     /** Changes the configuration and posts a message. Both need more than a majority of the voters to be certain. */
     void writeConfigAndChat(NodeClient node) {
         String text = Integer.toString(messages.size() + 1);
-        retries.await("not-serving", () -> refusal(node, "a change of the configuration", node.send("PUT", CONFIG_PATH, Map.of(), text)));
+        retries.await(
+                "not-serving",
+                () -> refusal(node, "a change of the configuration", node.send("PUT", CONFIG_PATH, Map.of(), text)));
         retries.await("not-serving", () -> refusal(node, "a chat message", ROOM.post(node, "ann", text)));
         messages.add(text);
     }
@@ -155,7 +157,8 @@ final class PromisedWrites implements AutoCloseable {
         retries.await("not-serving", () -> {
             Optional<Contents> contents = Contents.read(node, "prefix=" + PREFIX);
             contents.ifPresent(read -> read.items()
-                    .forEach(item -> found.put(item.get("key").asText(), item.get("value").asText())));
+                    .forEach(item -> found.put(
+                            item.get("key").asText(), item.get("value").asText())));
             return contents.isPresent() ? Optional.empty() : Optional.of(node.name() + " did not list its keys");
         });
         List<String> missing =
@@ -179,7 +182,8 @@ final class PromisedWrites implements AutoCloseable {
             if (isAnswered && !reply.text().strip().equals(messages.getLast())) {
                 throw new ProcedureFailure(
                         "lost-write",
-                        node.name() + " has " + reply.text() + " in the configuration instead of " + messages.getLast());
+                        node.name() + " has " + reply.text() + " in the configuration instead of "
+                                + messages.getLast());
             }
             return refusal(node, "a read of the configuration", reply);
         });

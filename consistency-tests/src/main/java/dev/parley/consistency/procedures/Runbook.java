@@ -128,7 +128,9 @@ final class Runbook {
         // A killed node counts as running until its session expires. Waiting for that saves repetitions of the command.
         operator.await("failed-procedure", () -> {
             Reply member = operator.client(contact).send("GET", "/v1/members/" + node);
-            return member.status() == 404 ? Optional.empty() : Optional.of(node + " was still present: " + member.text());
+            return member.status() == 404
+                    ? Optional.empty()
+                    : Optional.of(node + " was still present: " + member.text());
         });
         operator.retry(at(contact, "members remove " + node));
         operator.run("rm -r " + node);
@@ -221,7 +223,8 @@ final class Runbook {
     }
 
     private void awaitVotes(String asked, List<String> nodes) {
-        nodes.forEach(node -> operator.note("retry votes " + node + " " + address(asked).url()));
+        nodes.forEach(node ->
+                operator.note("retry votes " + node + " " + address(asked).url()));
         for (String node : nodes) {
             operator.await("failed-procedure", () -> {
                 Reply member = operator.client(asked).send("GET", "/v1/members/" + node);

@@ -220,8 +220,16 @@ public final class Soaks {
                 Ability.VOTERS,
                 order -> order.report(
                         ProceduresRun.run(
-                                order.bed(), formerJar, order.directory(), order.rounds(), order.seed(), order.progress()),
-                        formerJar.map(jar -> " --upgrade-from" + RepeatOptions.argument(jar.toString())).orElse("")));
-        return Stream.concat(OF_FAULTS.stream(), Stream.of(maintenance, procedures)).toList();
+                                order.bed(),
+                                formerJar,
+                                order.directory(),
+                                order.rounds(),
+                                order.seed(),
+                                order.progress()),
+                        formerJar
+                                .map(jar -> " --upgrade-from" + RepeatOptions.argument(jar.toString()))
+                                .orElse("")));
+        return Stream.concat(OF_FAULTS.stream(), Stream.of(maintenance, procedures))
+                .toList();
     }
 }

@@ -52,7 +52,10 @@ class ProcedurePlannerTest {
     void aClusterIsUpgradedAtMostOnceAndOnlyFromAGivenRelease() {
         assertFalse(steps(plans(200, STEPS, false)).anyMatch(step -> step.procedure() == OnAllNodes.UPGRADE));
         for (List<PlannedStep> plan : plans(200, STEPS, true)) {
-            assertTrue(plan.stream().filter(step -> step.procedure() == OnAllNodes.UPGRADE).count() <= 1);
+            assertTrue(plan.stream()
+                            .filter(step -> step.procedure() == OnAllNodes.UPGRADE)
+                            .count()
+                    <= 1);
         }
     }
 
@@ -126,7 +129,8 @@ class ProcedurePlannerTest {
                 PlannedStep next = plan.get(step);
                 assertTrue(
                         next.after().voters().size() < 3
-                                || Collections.disjoint(former, next.outages().getFirst().voters()),
+                                || Collections.disjoint(
+                                        former, next.outages().getFirst().voters()),
                         next::toString);
             }
         }
