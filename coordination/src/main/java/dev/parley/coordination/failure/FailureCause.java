@@ -1,6 +1,7 @@
 package dev.parley.coordination.failure;
 
 import java.io.EOFException;
+import java.io.IOException;
 import java.net.BindException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
@@ -107,6 +108,9 @@ public enum FailureCause {
             case BindException local -> OTHER;
             case SocketException reset -> CLOSED;
             case EOFException end -> CLOSED;
+            // Channels and Netty's native transport report these two errors without a type of their own.
+            case IOException reset
+            when message.contains("Connection reset") || message.contains("Broken pipe") -> CLOSED;
             default -> type.equals("EndOfStreamException") ? CLOSED : OTHER;
         };
     }

@@ -8,6 +8,7 @@ import dev.parley.coordination.failure.FailureCause;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,7 +87,15 @@ final class QuorumLines {
         return cause == FailureCause.REFUSED
                 || cause == FailureCause.CLOSED
                 || thrown instanceof InterruptedException
+                || isStoppedExecutor(thrown)
                 || "ZooKeeperServer not running".equals(thrown.getMessage());
+    }
+
+    /** A change of the voters restarts the election, whose old threads may still ask for a connection. */
+    private static boolean isStoppedExecutor(Throwable thrown) {
+        String message = String.valueOf(thrown.getMessage());
+        return thrown instanceof RejectedExecutionException
+                && (message.contains("[Shutting down,") || message.contains("[Terminated,"));
     }
 
     /** ZooKeeper calls this routine event a severe error. {@code ServingMember} logs an accurate line instead. */
