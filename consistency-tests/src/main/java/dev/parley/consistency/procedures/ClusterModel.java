@@ -87,8 +87,8 @@ record ClusterModel(List<Node> nodes, boolean votersChanged, int nodesCreated) {
     }
 
     /**
-     * Returns the cluster that grows from one restored or recovered node. The other nodes keep their lists only if that node has one.
-     * Listed nodes get a vote automatically, and the operator promotes the other former voters.
+     * Returns the cluster that grows from one restored or recovered node. The other nodes keep their lists only if that
+     * node has one. Listed nodes get a vote automatically, and the operator promotes the other former voters.
      */
     ClusterModel rebuiltFrom(String first) {
         boolean keepsLists = node(first).isListed();

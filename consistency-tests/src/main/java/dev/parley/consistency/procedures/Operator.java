@@ -21,7 +21,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
@@ -30,8 +32,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * An operator's shell, in a directory with one subdirectory for each machine. It records everything that it runs as a script for bash. Used
- * by one thread, except for {@link #clients} and {@link #close}.
+ * An operator's shell, in a directory with one subdirectory for each machine. It records everything that it runs as a
+ * script for bash. Used by one thread, except for {@link #clients} and {@link #close}.
  */
 final class Operator implements AutoCloseable {
     static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -57,6 +59,7 @@ final class Operator implements AutoCloseable {
     private final List<String> script = new ArrayList<>();
     private final List<Long> readyAfterMillis = new ArrayList<>();
     private final Map<String, String> variables = new TreeMap<>();
+    private final Set<String> everStarted = new TreeSet<>();
     private final Map<String, Start> running = new ConcurrentHashMap<>();
     private final Map<String, NodeClient> clients = new ConcurrentHashMap<>();
 
@@ -106,7 +109,10 @@ final class Operator implements AutoCloseable {
         note("jar=" + quoted(next.jar().toString()));
     }
 
-    /** Points a variable of the command line, such as {@code PARLEY_CA_FILE}, at a file. The suite's clients use the same files. */
+    /**
+     * Points a variable of the command line, such as {@code PARLEY_CA_FILE}, at a file. The suite's clients use the
+     * same files.
+     */
     void export(String variable, String file) {
         note("export " + variable + "=$PWD/" + file);
         variables.put(variable, file(file).toString());
@@ -168,6 +174,7 @@ final class Operator implements AutoCloseable {
                 throw new ClusterException("the suite starts no nodes while it exits");
             }
             machine.start();
+            everStarted.add(node);
             running.put(node, new Start(machine, System.nanoTime()));
         } finally {
             starting.unlock();
@@ -257,9 +264,9 @@ final class Operator implements AutoCloseable {
         }
     }
 
-    /** Returns the lines that contain a text, from the logs of the running nodes, including those of their earlier starts. */
+    /** Returns the lines that contain a text, from the logs of all nodes that have ever been started. */
     List<String> searchLogs(String text) {
-        return running.keySet().stream()
+        return everStarted.stream()
                 .flatMap(node -> LogSearch.inFile(logs.resolve(node + ".log"), text).stream())
                 .toList();
     }

@@ -96,7 +96,8 @@ sealed interface Procedure {
 
     /**
      * @param lost the machines that do not come back
-     * @param usesNewMachines whether the other nodes' directories are copied from {@code pki} again, which gives all founders their lists
+     * @param usesNewMachines whether the other nodes' directories are copied from {@code pki} again, which gives all
+     *     founders their lists
      */
     record Restore(String first, List<String> lost, boolean usesNewMachines) implements Procedure {
         @Override

@@ -13,8 +13,9 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
 /**
- * Chooses a sequence of procedures from a seed. A procedure is only chosen where the manual allows it. The weights pull the cluster toward
- * three voters, as an operator would, and are low for the procedures that restart every node, because those take the longest.
+ * Chooses a sequence of procedures from a seed. A procedure is only chosen where the manual allows it. The weights pull
+ * the cluster toward three voters, as an operator would, and are low for the procedures that restart every node,
+ * because those take the longest.
  */
 final class ProcedurePlanner {
     static final int NODES_MAX = 5;

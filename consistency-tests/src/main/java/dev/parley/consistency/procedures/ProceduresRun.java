@@ -28,7 +28,9 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Performs the planned procedures on one cluster, and checks the cluster after each. The first failure ends the run. */
+/**
+ * Performs the planned procedures on one cluster, and checks the cluster after each. The first failure ends the run.
+ */
 public final class ProceduresRun {
     public static final String NAME = "procedures";
 
@@ -109,6 +111,7 @@ public final class ProceduresRun {
             activity = "the final check";
             // The command exits with 1 if it finds an error.
             operator.retry(runbook.at(plan.getLast().contact(), "doctor"));
+            requireNoAlarm();
             return Verdict.valid();
         } catch (ProcedureFailure failure) {
             return Verdict.invalid(List.of(finding(failure.kind(), failure)));
@@ -138,15 +141,16 @@ public final class ProceduresRun {
             during(outage.isCrash() ? "kill" : "stop", stopped, () -> survive(outage, cluster));
             settle(cluster);
         }
-        activity = title;
-        requireNoAlarm();
         completed++;
         progress.accept(
                 title + " took " + Duration.ofNanos(System.nanoTime() - begun).toSeconds() + " s; the voters are "
                         + String.join(", ", cluster.voters()));
     }
 
-    /** An alarm can end before the next check sees it, but an operator has been paged by then. */
+    /**
+     * An alarm can end before a check sees it, but an operator has been paged by then. This check comes last, so that
+     * a false alarm hides no worse fault of a later step.
+     */
     private void requireNoAlarm() {
         operator.searchLogs("level=ERROR").stream()
                 .filter(line -> line.contains("parley doctor"))

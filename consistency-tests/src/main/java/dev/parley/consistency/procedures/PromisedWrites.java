@@ -20,8 +20,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
- * Writes to the cluster, and checks that the nodes have every write that the procedures promise to keep. A background client writes keys
- * during the procedures. The configuration and the chat are written between them. All requests use the token of the cluster's first day.
+ * Writes to the cluster, and checks that the nodes have every write that the procedures promise to keep. A background
+ * client writes keys during the procedures. The configuration and the chat are written between them. All requests use
+ * the token of the cluster's first day.
  */
 final class PromisedWrites implements AutoCloseable {
     static final int RATE = 10;
@@ -86,8 +87,8 @@ final class PromisedWrites implements AutoCloseable {
     }
 
     /**
-     * Prepares for the restore of a backup that began when {@code count} keys were promised, and has ended. One more write, which the
-     * restore must undo, proves that the cluster was really restored. Pauses the background client.
+     * Prepares for the restore of a backup that began when {@code count} keys were promised, and has ended. One more
+     * write, which the restore must undo, proves that the cluster was really restored. Pauses the background client.
      */
     void giveUpAfter(int count, NodeClient node) {
         pause();
@@ -96,7 +97,10 @@ final class PromisedWrites implements AutoCloseable {
         promised.subList(count, promised.size()).clear();
     }
 
-    /** Pauses the background client, and lets the survivor of a recovery catch up, so that the recovery must keep every write. */
+    /**
+     * Pauses the background client, and lets the survivor of a recovery catch up, so that the recovery must keep every
+     * write.
+     */
     void pauseAndAwait(NodeClient survivor) {
         pause();
         requireKeys(survivor);

@@ -14,8 +14,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The manual's procedures, for a cluster that was set up as in {@code docs/start/production.md}. Each method follows the section that its
- * comment names, and must not take a step that the section leaves out: if a procedure needs one, the manual is wrong.
+ * The manual's procedures, for a cluster that was set up as in {@code docs/start/production.md}. Each method follows
+ * the section that its comment names, and must not take a step that the section leaves out: if a procedure needs one,
+ * the manual is wrong.
  */
 final class Runbook {
     private static final String CLUSTER_ID = "orders";

@@ -21,6 +21,11 @@ class ProcedurePlannerTest {
     /** {@code .ci/run --all} runs the seeds from 1 to this number. */
     private static final int GATE_SEEDS = 20;
 
+    /** Without {@code --all}, the gate runs the first steps of this seed. */
+    private static final int SHORT_SEED = 15;
+
+    private static final int SHORT_STEPS = 5;
+
     private static List<List<PlannedStep>> plans(int seeds, int steps, boolean mayUpgrade) {
         return LongStream.rangeClosed(1, seeds)
                 .mapToObj(seed -> ProcedurePlanner.plan(seed, steps, mayUpgrade))
@@ -136,7 +141,9 @@ class ProcedurePlannerTest {
         }
     }
 
-    /** Release 1.4 lost its quorum after this sequence. The weights must keep such sequences of three procedures common. */
+    /**
+     * Release 1.4 lost its quorum after this sequence. The weights must keep such sequences of three procedures common.
+     */
     @Test
     void manyPlansPromoteANodeInPlaceOfALostFounderAfterARestore() {
         long count = plans(1_000, STEPS, false).stream()
@@ -145,7 +152,14 @@ class ProcedurePlannerTest {
         assertTrue(count >= 50, count + " of 1,000 plans");
     }
 
-    static boolean restartsAFounderBesideItsLostPeersSuccessor(List<PlannedStep> plan) {
+    @Test
+    void theShortSeedOfTheGateUpgradesAndReplacesAFounderAcrossARestore() {
+        List<PlannedStep> plan = ProcedurePlanner.plan(SHORT_SEED, SHORT_STEPS, true);
+        assertEquals(OnAllNodes.UPGRADE, plan.getFirst().procedure());
+        assertTrue(restartsAFounderBesideItsLostPeersSuccessor(plan), plan::toString);
+    }
+
+    private static boolean restartsAFounderBesideItsLostPeersSuccessor(List<PlannedStep> plan) {
         boolean lacksLastFounder = false;
         for (PlannedStep step : plan) {
             ClusterModel cluster = step.after();

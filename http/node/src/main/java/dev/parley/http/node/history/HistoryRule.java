@@ -132,8 +132,8 @@ public final class HistoryRule {
     }
 
     /**
-     * The report of a running node may be older than a change of the voters that this node has seen since. Only that node can tell whether
-     * it has missed the change, and it stops if so.
+     * The report of a running node may be older than a change of the voters that this node has seen since. Only the
+     * other node can tell whether it has missed the change, and that node then stops.
      */
     private boolean stoppedAfterMissedChange(HistoryReport other) {
         return other.phase() == Phase.STOPPED && missedVoterChange(other, own);
