@@ -16,6 +16,7 @@ KEEP_GOING = r"-Dmaven.test.failure.ignore | awk '{ print; fflush() } /^\[ERROR\
 QUICK_SUITE = f"{SHORT_LIVED} ./parley consistency suite --quick"
 # The quick suite skips the runs that a machine cannot support, but the gate must not.
 NO_SKIPS = "2>&1 | awk '{ print; fflush() } /^Skipping / { skipped = 1 } END { exit skipped }'"
+PROCEDURES = f'{SHORT_LIVED} ./parley soak --only procedures --upgrade-from "$(.ci/build-release 7f7f2fdb)"'
 
 # The trial laptop includes ./mvnw verify on JDK 21, so it takes the place of the step tests.
 SHIFTS = {
@@ -35,6 +36,10 @@ def table(repetitions: bool) -> list[Step]:
         options = f"-Dtest='dev/parley/{package}/{classes}'{exhaustive or ' -Dtest.excluded.tags=exhaustive'}"
         command = f"./mvnw -B verify -Pextended -pl http/system-tests -am {options}"
         return Step(package, when, "build", "maven", 30, command, (need,), has_surefire_reports=True)
+
+    # ProcedurePlannerTest checks which procedures these seeds perform.
+    all_seeds = f"status=0; for seed in $(seq 20); do {PROCEDURES} --seed $seed || status=1; done; exit $status"
+    procedures = all_seeds if repetitions else f"{PROCEDURES} --seed 15 --rounds 5"
 
     # fmt: off
     suite_and_stalls = [
@@ -107,6 +112,8 @@ def table(repetitions: bool) -> list[Step]:
              "status=0; for check in http/client-*/check; do $check || status=1; done; exit $status"),
 
         *suite_and_stalls,
+        # Up to five nodes start at once, which would starve the nodes of another step.
+        Step("procedures", ALWAYS, "alone", "a", 90 if repetitions else 10, procedures, needs=("jars", "released-jar")),
 
         # The tour's nodes have the default timeouts. On JDK 21, the checkout's launcher does not train the JVM in the background.
         Step("first-hour", ALWAYS, "alone", "a", 15, "PARLEY_JAVA_HOME=$(.ci/jdk-21) .ci/trials/first-hour/try", needs=("jars",)),

@@ -34,7 +34,7 @@ class TableTest(unittest.TestCase):
 class SelectionTest(unittest.TestCase):
     def test_the_steps_that_protect_data_always_run(self):
         for shift in SHIFTS.values():
-            self.assertLessEqual({"lint", "extended", "suite", "secure", "stalls"}, set(choose(STEPS, shift)))
+            self.assertLessEqual({"lint", "extended", "suite", "secure", "stalls", "procedures"}, set(choose(STEPS, shift)))
 
     def test_every_shift_checks_the_libraries(self) -> None:
         for shift in SHIFTS.values():
