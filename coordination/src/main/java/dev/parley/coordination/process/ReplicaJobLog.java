@@ -6,6 +6,7 @@ import dev.parley.store.storage.StateView;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.JobStatus;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Reads and writes the status of jobs through this node's replica. */
@@ -13,6 +14,11 @@ public record ReplicaJobLog(Replica replica) implements JobLog {
     @Override
     public JobStatus status(String job) {
         return read(view -> JobStatus.of(view, job)).orElse(JobStatus.INITIAL);
+    }
+
+    @Override
+    public Set<String> withRequestedRun(Set<String> jobs) {
+        return read(view -> JobStatus.withRequestedRun(view, jobs)).orElse(Set.of());
     }
 
     @Override

@@ -8,10 +8,13 @@ import dev.parley.store.data.RecordTail;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.data.Tagged;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /**
  * A summary of a cron job's runs. It has no revision, so a run never makes a conditional change of the process fail.
@@ -29,6 +32,9 @@ public record JobStatus(
         @Tagged(tag = 1, level = 18) long activeSinceMillis) {
     public static final String KIND = "cron";
     public static final JobStatus INITIAL = new JobStatus(false, 0, Optional.empty(), 0);
+
+    /** For more jobs than this, a scan of all statuses costs less than a lookup of each. */
+    private static final int LOOKUPS_MAX = 400;
 
     /**
      * @param atMillis when the run was due
@@ -64,6 +70,23 @@ public record JobStatus(
                 .map(JobStatus::decode)
                 .orElse(INITIAL)
                 .orActiveSince(() -> upgradedAt);
+    }
+
+    /** Selects the jobs that have a {@linkplain #runRequested requested run}. */
+    public static Set<String> withRequestedRun(MapView view, Set<String> jobs) {
+        if (jobs.size() <= LOOKUPS_MAX) {
+            return jobs.stream().filter(job -> of(view, job).runRequested()).collect(Collectors.toSet());
+        }
+        Set<String> requested = new HashSet<>();
+        view.cells(SystemKeys.JOBS, (cell, content) -> {
+            // The request is the first field, and decoding the others would take most of the time.
+            if (new BinaryReader(content).flag()) {
+                requested.add(cell.utf8().substring(SystemKeys.JOBS.size()));
+            }
+            return true;
+        });
+        requested.retainAll(jobs);
+        return requested;
     }
 
     private static long upgradedAt(MapView view) {

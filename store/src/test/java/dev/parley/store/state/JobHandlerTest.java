@@ -25,7 +25,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class JobHandlerTest {
@@ -148,6 +152,22 @@ final class JobHandlerTest {
         script.run(new JobCommand.RequestRun("job"));
         assertInstanceOf(Outcome.PreconditionFailed.class, claim(token, "a"));
         assertTrue(status().runRequested(), "a repeated claim must not consume the next request");
+    }
+
+    @Test
+    void theRequestedRunsOfFewAndOfManyJobsAreFound() {
+        for (String name : List.of("requested.1", "requested-elsewhere")) {
+            script.run(new ProcessCommand.PutProcess(name, specification("{}")));
+            script.run(new JobCommand.RequestRun(name));
+        }
+        for (int others : new int[] {0, 5_000}) {
+            Set<String> jobs = Stream.concat(
+                            Stream.of("job", "requested.1"),
+                            IntStream.range(0, others).mapToObj(i -> "other" + i))
+                    .collect(Collectors.toSet());
+
+            assertEquals(Set.of("requested.1"), JobStatus.withRequestedRun(script.map, jobs));
+        }
     }
 
     @Test

@@ -12,7 +12,6 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -40,7 +39,7 @@ public final class Cron implements ProcessFactory {
      */
     public Cron(Actions actions, JobLog jobs, LongSupplier epochMillis, Supplier<UUID> ids) {
         this.actions = actions;
-        this.shared = new JobRunner.Shared(jobs, epochMillis, ids, new AtomicInteger());
+        this.shared = new JobRunner.Shared(jobs, epochMillis, ids, new JobTimer(jobs, epochMillis));
     }
 
     private record Settings(Optional<TickPlan> plan, Optional<Action> action, List<Fault> faults) {}

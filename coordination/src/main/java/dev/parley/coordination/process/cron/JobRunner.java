@@ -7,14 +7,12 @@ import dev.parley.coordination.process.cron.TickRecords.Recorded;
 import dev.parley.coordination.process.cron.TickRecords.Written;
 import dev.parley.coordination.process.kind.MostlyIdleWork;
 import dev.parley.coordination.process.kind.ProcessFactory.Instance;
-import dev.parley.store.replica.ChangeWait;
 import dev.parley.store.view.JobStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -30,21 +28,15 @@ final class JobRunner implements MostlyIdleWork {
     /** A job that is slower than its schedule misses ticks between all its runs, and must not flood the hooks. */
     private static final Duration BACKLOG_REPORTED_EVERY = Duration.ofHours(1);
 
-    private static final long POLL_MILLIS_MIN = 250;
-    private static final long POLL_MILLIS_MAX = 2_000;
-    private static final long POLL_MILLIS_PER_JOB = 5;
-
-    /** Jobs poll in groups, because requests would queue behind thousands of virtual threads that wake up together. */
-    private static final int POLL_GROUPS = 16;
-
-    /** What the runners of a node have in common. @param idle counts those that wait for their next tick */
-    record Shared(JobLog jobs, LongSupplier epochMillis, Supplier<UUID> ids, AtomicInteger idle) {}
+    /** What the runners of a node have in common. */
+    record Shared(JobLog jobs, LongSupplier epochMillis, Supplier<UUID> ids, JobTimer timer) {}
 
     private final Instance instance;
     private final TickPlan plan;
     private final Action action;
     private final Shared shared;
     private final TickRecords ledger;
+    private final Alarm alarm = new Alarm();
 
     private Instant began = Instant.EPOCH;
     private Instant position = Instant.EPOCH;
@@ -77,6 +69,11 @@ final class JobRunner implements MostlyIdleWork {
     }
 
     @Override
+    public void wake() {
+        alarm.ring();
+    }
+
+    @Override
     public void interruptRuns() {
         action.interrupt();
     }
@@ -85,7 +82,7 @@ final class JobRunner implements MostlyIdleWork {
     public void run() {
         begin();
         while (!instance.isStopping()) {
-            step().ifPresent(this::idleUntil);
+            step().ifPresent(due -> shared.timer().sleep(instance.assignment().name(), position, due, alarm));
         }
     }
 
@@ -128,25 +125,6 @@ final class JobRunner implements MostlyIdleWork {
             }
         }
         return Optional.empty();
-    }
-
-    /** Polls for a requested run and for a jump of the clock. The more jobs wait, the less often each one polls. */
-    private void idleUntil(Instant due) {
-        long offset =
-                Math.floorMod(instance.assignment().name().hashCode(), POLL_GROUPS) * POLL_MILLIS_MAX / POLL_GROUPS;
-        shared.idle().incrementAndGet();
-        try {
-            for (Instant now = now(); now.isBefore(due) && !TickPlan.isAhead(position, now); now = now()) {
-                long poll = Math.clamp(shared.idle().get() * POLL_MILLIS_PER_JOB, POLL_MILLIS_MIN, POLL_MILLIS_MAX);
-                long untilPoll = ChangeWait.untilMultiple(now.toEpochMilli() + offset, poll);
-                long left = Duration.between(now, due).toMillis();
-                if (instance.pause(Duration.ofMillis(Math.min(untilPoll, left))) || status().runRequested()) {
-                    return;
-                }
-            }
-        } finally {
-            shared.idle().decrementAndGet();
-        }
     }
 
     /** Takes the position from the log, and returns the records. */

@@ -29,7 +29,7 @@ record TickPlan(Schedule schedule, Duration catchUp, Unfinished unfinished, int 
 
     private static final int DUE_MAX = 100;
 
-    private static final Duration WAIT_MAX = Duration.ofHours(1);
+    static final Duration WAIT_MAX = Duration.ofHours(1);
 
     enum Unfinished {
         SKIP,

@@ -7,7 +7,8 @@
  * and the console show.
  *
  * <p><b>An idle job</b> holds no platform thread. {@code JobRunner} waits and writes its records on a virtual thread, and
- * {@code PlatformThreadAction} starts a platform thread for each run.
+ * {@code PlatformThreadAction} starts a platform thread for each run. The job does not poll either: one
+ * {@code JobTimer} wakes the jobs of a node for a requested run or a jump of the clock.
  */
 @NullMarked
 package dev.parley.coordination.process.cron;

@@ -33,6 +33,7 @@ final class JavaProcess implements RunningProcess, ProcessFactory.Instance {
 
     private volatile BooleanSupplier quiesce = () -> true;
     private volatile boolean forwardsStop;
+    private volatile Runnable wake = () -> {};
     private volatile Runnable interruptRuns = () -> {};
 
     JavaProcess(Assignment assignment, Effects effects, LogSink output) {
@@ -48,6 +49,7 @@ final class JavaProcess implements RunningProcess, ProcessFactory.Instance {
         }
         Thread.Builder builder = Thread.ofPlatform().daemon();
         if (work instanceof MostlyIdleWork idle) {
+            wake = idle::wake;
             interruptRuns = idle::interruptRuns;
             builder = Thread.ofVirtual();
         }
@@ -129,7 +131,7 @@ final class JavaProcess implements RunningProcess, ProcessFactory.Instance {
 
     @Override
     public Optional<byte[]> stop(Duration within) {
-        stopping.countDown();
+        requestStop();
         Duration gently = forwardsStop ? within : within.dividedBy(2);
         if (!endsWithin(gently)) {
             interrupt();
@@ -161,8 +163,14 @@ final class JavaProcess implements RunningProcess, ProcessFactory.Instance {
 
     @Override
     public void kill() {
-        stopping.countDown();
+        requestStop();
         interrupt();
+    }
+
+    /** The work checks the flag after it has woken, so the flag comes first. */
+    private void requestStop() {
+        stopping.countDown();
+        wake.run();
     }
 
     private void interrupt() {

@@ -32,10 +32,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -51,6 +53,8 @@ class CronTest {
     private final AtomicLong now = new AtomicLong(NOON.plusMillis(300).toEpochMilli());
     private final MemoryEffects effects = new MemoryEffects();
     private final CountDownLatch hold = new CountDownLatch(1);
+    private final AtomicInteger statusReads = new AtomicInteger();
+    private final AtomicInteger timerChecks = new AtomicInteger();
     private volatile boolean holding;
     private volatile JobStatus job = JobStatus.INITIAL;
     private volatile int status = 200;
@@ -333,7 +337,14 @@ class CronTest {
     private final class MemoryJobLog implements JobLog {
         @Override
         public JobStatus status(String name) {
+            statusReads.incrementAndGet();
             return job;
+        }
+
+        @Override
+        public Set<String> withRequestedRun(Set<String> names) {
+            timerChecks.addAndGet(names.size());
+            return job.runRequested() ? names : Set.of();
         }
 
         @Override
@@ -360,6 +371,55 @@ class CronTest {
                 List.of(NOON, NOON.plusSeconds(1), NOON.plusMillis(1_001)),
                 ticks().stream().map(Tick::at).toList());
         assertEquals(2, service.told().size());
+    }
+
+    /** Returns once the timer has seen the job asleep. The job's next tick is almost twelve hours away. */
+    private RunningProcess startSleeping() {
+        String arguments = "{\"schedule\":\"@daily\",\"url\":\"" + service.url() + "\"}";
+        RunningProcess process = kind.start(
+                TestProcesses.assignment("tick", "cron", arguments, 7, RestartPolicy.PERMANENT),
+                effects,
+                (stream, line) -> said.add(line));
+        started.add(process);
+        await().atMost(LONG).until(() -> timerChecks.get() > 0);
+        return process;
+    }
+
+    @Test
+    void aJobThatIsNotDueReadsNothingUntilARunIsRequested() {
+        startSleeping();
+        int reads = statusReads.get();
+        await().atMost(LONG).until(() -> timerChecks.get() >= 3);
+        assertEquals(reads, statusReads.get());
+
+        job = job.withRunRequested(true);
+
+        awaitStates("done");
+        assertTrue(ticks().getFirst().isManual());
+    }
+
+    @Test
+    void aStopEndsASleepingJobWithoutWaitingForTheInterrupt() {
+        RunningProcess process = startSleeping();
+
+        Thread.ofVirtual().start(() -> process.stop(Duration.ofDays(1)));
+
+        await().atMost(LONG).until(process.exit().toCompletableFuture()::isDone);
+    }
+
+    @Test
+    void aSleepingJobFollowsTheClockForwardAndBack() {
+        startSleeping();
+        Instant midnight = NOON.plus(Duration.ofHours(12));
+        now.set(midnight.toEpochMilli());
+        awaitStates("done");
+        int checks = timerChecks.get();
+        await().atMost(LONG).until(() -> timerChecks.get() > checks + 1);
+
+        now.set(NOON.toEpochMilli());
+
+        await().atMost(LONG).until(() -> said.stream().anyMatch(line -> line.contains("43200 s ahead")));
+        assertEquals(List.of(midnight), ticks().stream().map(Tick::at).toList());
     }
 
     @Test

@@ -31,7 +31,6 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
 /** One job on a {@link SteppedCluster}, with a clock that the test moves. It checks the user and the attempt of every run. */
@@ -158,11 +157,12 @@ final class JobSimulation {
         Life(Assignment assignment) {
             this.assignment = assignment;
             effects = cluster.effectsOf(assignment);
+            var jobs = new ReplicaJobLog(cluster);
             var shared = new JobRunner.Shared(
-                    new ReplicaJobLog(cluster),
+                    jobs,
                     JobSimulation.this::clock,
                     () -> new UUID(0, ++sequence),
-                    new AtomicInteger());
+                    new JobTimer(jobs, JobSimulation.this::clock));
             runner = new JobRunner(this, plan, (tick, instance) -> run(tick), shared);
         }
 
