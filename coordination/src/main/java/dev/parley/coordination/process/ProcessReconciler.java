@@ -36,7 +36,10 @@ final class ProcessReconciler {
     private final ProcessWorklist worklist;
 
     /** The instances that the host held at the last decision. */
-    private Set<Held> known = Set.of();
+    private List<Held> known = List.of();
+
+    /** The same instances by name. */
+    private Map<String, Held> running = Map.of();
 
     ProcessReconciler(String node) {
         this.node = node;
@@ -66,8 +69,7 @@ final class ProcessReconciler {
     List<Errand> decide(StateView view, Collection<Held> held, Set<Held> over, boolean taking) {
         List<Held> ended = List.copyOf(over);
         Optional<Long> memberEpoch = LiveMembers.find(view, node).map(LiveMember::memberEpoch);
-        updateWorklist(view, new NodePremises(memberEpoch, taking), new HashSet<>(held), ended);
-        Map<String, Held> running = held.stream().collect(Collectors.toMap(Held::name, Function.identity()));
+        updateWorklist(view, new NodePremises(memberEpoch, taking), List.copyOf(held), ended);
         Set<Held> placed = new HashSet<>();
         Set<String> unsettled = new HashSet<>();
         List<Errand> errands = new ArrayList<>();
@@ -99,16 +101,21 @@ final class ProcessReconciler {
     }
 
     /** Instances start and end without a change of the state, so the worklist cannot find those by itself. */
-    private void updateWorklist(StateView view, NodePremises premises, Set<Held> held, List<Held> ended) {
+    private void updateWorklist(StateView view, NodePremises premises, List<Held> held, List<Held> ended) {
         if (worklist.update(view, premises)) {
-            known = Set.of();
+            known = List.of();
+            running = Map.of();
         }
-        Stream<Held> appeared = held.stream().filter(instance -> !known.contains(instance));
-        Stream<Held> vanished = known.stream().filter(instance -> !held.contains(instance));
-        Stream.of(appeared, vanished, ended.stream())
-                .flatMap(Function.identity())
-                .forEach(instance -> worklist.add(view, instance.name()));
-        known = held;
+        ended.forEach(instance -> worklist.add(view, instance.name()));
+        // The host returns the same immutable list until its instances change, so this comparison is usually free.
+        if (!held.equals(known)) {
+            Map<String, Held> byName = held.stream().collect(Collectors.toMap(Held::name, Function.identity()));
+            Stream<Held> appeared = held.stream().filter(instance -> !instance.equals(running.get(instance.name())));
+            Stream<Held> vanished = known.stream().filter(instance -> !byName.containsKey(instance.name()));
+            Stream.concat(appeared, vanished).forEach(instance -> worklist.add(view, instance.name()));
+            known = held;
+            running = byName;
+        }
     }
 
     private Optional<Placement> activePlacement(ProcessEntry entry, Optional<Long> memberEpoch) {

@@ -17,9 +17,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +44,14 @@ public final class Supervisor implements ProcessHost {
     private final Outputs outputs;
     private final HostEnvironment around;
     private final LongSupplier nanos;
+
+    /** Grows after each change of the instances, so a listing that began during a change is never taken for the current one. */
+    private final AtomicLong changes = new AtomicLong();
+
+    private volatile Listing listing = new Listing(0, List.of());
+
+    /** The agent asks for the instances several times a second, and thousands of them take too long to sort that often. */
+    private record Listing(long changes, List<Held> held) {}
 
     /**
      * What a supervisor needs.
@@ -70,7 +80,12 @@ public final class Supervisor implements ProcessHost {
                 parts.nanos(),
                 parts.killPatience(),
                 why -> hangs(why, parts.halt()),
-                instance -> instances.remove(instance.held().name(), instance));
+                this::forget);
+    }
+
+    private void forget(Instance instance) {
+        instances.remove(instance.held().name(), instance);
+        changes.incrementAndGet();
     }
 
     private void hangs(String why, Consumer<String> halt) {
@@ -109,6 +124,7 @@ public final class Supervisor implements ProcessHost {
                 assignment, effects, outputs.sink(assignment.name()), around, earlierRestarts, onProbation);
         Instance running = instances.putIfAbsent(assignment.name(), started);
         if (running == null) {
+            changes.incrementAndGet();
             started.begin();
         } else if (running.held().token() != assignment.token()) {
             throw new IllegalStateException(assignment.name() + " is running with token "
@@ -133,10 +149,17 @@ public final class Supervisor implements ProcessHost {
 
     @Override
     public List<Held> held() {
-        return instances.values().stream()
+        long current = changes.get();
+        Listing last = listing;
+        if (last.changes() == current) {
+            return last.held();
+        }
+        List<Held> held = instances.values().stream()
                 .map(Instance::held)
                 .sorted(Comparator.comparing(Held::name))
-                .toList();
+                .collect(Collectors.toUnmodifiableList());
+        listing = new Listing(current, held);
+        return held;
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -92,6 +93,19 @@ class SupervisorTest {
         assertEquals(List.of(), supervisor.held());
         awaitChanges("a", new Starting(0), new Running(0));
         assertEquals(1, kind.starts);
+    }
+
+    @Test
+    void theInstancesAreListedAgainOnlyAfterAChange() {
+        assertEquals(List.of(), supervisor.held());
+        supervisor.start(assignment("b", RestartPolicy.PERMANENT, 5), TestProcesses.NO_EFFECTS);
+        List<Held> first = supervisor.held();
+        assertSame(first, List.copyOf(supervisor.held()), "the reconciler's copy must be free too");
+
+        supervisor.start(assignment("a", RestartPolicy.PERMANENT, 5), TestProcesses.NO_EFFECTS);
+        assertEquals(List.of(new Held("a", 7), new Held("b", 7)), supervisor.held());
+        get(supervisor.stop("b", 7));
+        assertEquals(List.of(new Held("a", 7)), supervisor.held());
     }
 
     @Test
