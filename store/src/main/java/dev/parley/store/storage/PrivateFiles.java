@@ -33,6 +33,15 @@ public final class PrivateFiles {
         }
     }
 
+    /** Makes a directory and its missing parents, which only this user may enter. Those that exist keep their permissions. */
+    public static void createDirectories(Path directory) throws IOException {
+        if (hasPermissions(directory)) {
+            Files.createDirectories(directory, PosixFilePermissions.asFileAttribute(OWN));
+        } else {
+            Files.createDirectories(directory);
+        }
+    }
+
     private static boolean hasPermissions(Path path) {
         return Files.getFileAttributeView(path, PosixFileAttributeView.class) != null;
     }

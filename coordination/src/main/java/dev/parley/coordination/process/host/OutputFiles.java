@@ -2,6 +2,7 @@ package dev.parley.coordination.process.host;
 
 import dev.parley.coordination.process.ProcessHost.LogLine;
 import dev.parley.store.disk.DiskMonitor;
+import dev.parley.store.storage.PrivateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -110,23 +111,22 @@ final class OutputFiles {
     }
 
     private void write(List<LogLine> lines) throws IOException {
-        Files.createDirectories(directory);
+        PrivateFiles.createDirectories(directory);
         List<Path> files = files();
         Optional<Path> current =
                 files.isEmpty() || isFull(files.getLast()) ? Optional.empty() : Optional.of(files.getLast());
         Path file = current.orElseGet(() -> fileFrom(lines.getFirst().number()));
         for (int from = 0; from < lines.size(); ) {
+            if (Files.notExists(file)) {
+                PrivateFiles.create(file);
+            }
             var text = new StringBuilder(endOfTornLine(file));
             long room = config.fileBytes() - sizeOf(file);
             int to = from;
             do {
                 text.append(format(lines.get(to++)));
             } while (to < lines.size() && text.length() < room);
-            Files.write(
-                    file,
-                    text.toString().getBytes(StandardCharsets.UTF_8),
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.APPEND);
+            Files.write(file, text.toString().getBytes(StandardCharsets.UTF_8), StandardOpenOption.APPEND);
             from = to;
             if (from < lines.size()) {
                 file = fileFrom(lines.get(from).number());

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -202,6 +203,24 @@ class OutputsTest {
             outputs.follow("a", 10, lines::add);
             outputs.sink("a").line("out", "heard all the same");
             await().atMost(LONG).until(() -> lines.size() == 1);
+        }
+    }
+
+    @Test
+    void otherUsersCannotReadNewOutput() throws IOException {
+        Path output = directory.resolve("output");
+        try (Outputs outputs = new Outputs(new OutputConfig(output, 1, 3), () -> 42)) {
+            outputs.sink("a").line("out", "fills the first file");
+            outputs.sink("a").line("out", "fills the second file");
+            await().atMost(LONG).until(() -> Files.exists(output.resolve("a/0000000000000000002.log")));
+        }
+        try (Stream<Path> found = Files.walk(output)) {
+            for (Path path : found.toList()) {
+                assertEquals(
+                        Files.isDirectory(path) ? "rwx------" : "rw-------",
+                        PosixFilePermissions.toString(Files.getPosixFilePermissions(path)),
+                        path::toString);
+            }
         }
     }
 

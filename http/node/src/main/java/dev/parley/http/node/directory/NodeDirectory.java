@@ -51,6 +51,12 @@ public final class NodeDirectory implements AutoCloseable {
 
     private static final Duration RESTRICTED_EVERY = Duration.ofSeconds(5);
 
+    /**
+     * The output of processes can be thousands of files, so only one round in five minutes visits them. The node creates those files
+     * private, and every round restricts the directory that holds them.
+     */
+    private static final int ROUNDS_PER_VISIT_OF_OUTPUT = 60;
+
     private final AtomicBoolean isExposureLogged = new AtomicBoolean();
     private final Path path;
     private final boolean continued;
@@ -93,7 +99,7 @@ public final class NodeDirectory implements AutoCloseable {
                     .write(bytes(Long.toString(ProcessHandle.current().pid())), 0);
             DurableDirectories.create(path.resolve("identity"));
             NodeDirectory directory = new NodeDirectory(path, continued, lockFile);
-            directory.restrict();
+            directory.restrictFiles(true);
             return directory;
         } catch (IOException failure) {
             throw unusable(path, failure);
@@ -201,17 +207,24 @@ public final class NodeDirectory implements AutoCloseable {
      * Nobody else reaches these meanwhile, but a copy of the directory would keep their permissions.
      */
     public void keepPrivate(StopSignal pause) {
+        long round = 0;
         do {
-            restrict();
+            restrictInRound(round++);
         } while (pause.of(RESTRICTED_EVERY));
     }
 
+    void restrictInRound(long round) {
+        restrictFiles(round % ROUNDS_PER_VISIT_OF_OUTPUT == 0);
+    }
+
     /** A directory that holds others beside the node's own may be one that other programs use, so it is left as it is. */
-    private void restrict() {
+    private void restrictFiles(boolean visitsOutput) {
         try (Stream<Path> files = Files.list(path)) {
             boolean isShared = false;
             for (Path file : files.toList()) {
-                if (isOwn(path.relativize(file).toString())) {
+                if (!visitsOutput && file.equals(forProcesses().output())) {
+                    restrict(() -> PrivateFiles.restrict(file));
+                } else if (isOwn(path.relativize(file).toString())) {
                     restrict(() -> PrivateFiles.restrictAll(file));
                 } else {
                     isShared |= Files.isDirectory(file) && !file.endsWith("lost+found");
@@ -259,7 +272,7 @@ public final class NodeDirectory implements AutoCloseable {
     /** Lets another process have it. */
     @Override
     public void close() {
-        restrict();
+        restrictFiles(true);
         try {
             lockFile.close();
         } catch (IOException failure) {

@@ -17,18 +17,27 @@ final class OutputSweeper implements AutoCloseable {
     private static final int PAGE_SIZE = 64;
 
     private final StopSignal pause = new StopSignal();
+    private final SweepSchedule schedule = new SweepSchedule();
 
     void start(Replica replica, Supervisor host) {
         Thread.ofVirtual().name("process-output-sweep").start(() -> {
             while (pause.of(INTERVAL)) {
-                host.deleteOutputOfAllBut(() -> registered(replica));
+                if (schedule.isDue(currentView(replica).map(OutputSweeper::version))) {
+                    host.deleteOutputOfAllBut(() -> currentView(replica).map(OutputSweeper::names));
+                }
             }
         });
     }
 
     /** A node that is still catching up does not know all processes yet. */
-    private static Optional<Set<String>> registered(Replica replica) {
-        return replica.status().ready() ? replica.view().map(OutputSweeper::names) : Optional.empty();
+    private static Optional<StateView> currentView(Replica replica) {
+        return replica.status().ready() ? replica.view() : Optional.empty();
+    }
+
+    private static SweepSchedule.Version version(StateView view) {
+        try (view) {
+            return new SweepSchedule.Version(view.store(), view.processesUnchangedSince());
+        }
     }
 
     private static Set<String> names(StateView view) {

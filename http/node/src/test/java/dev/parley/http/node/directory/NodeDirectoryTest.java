@@ -80,6 +80,20 @@ class NodeDirectoryTest {
     }
 
     @Test
+    void everyRoundShieldsTheOutputOfProcessesButFewRoundsVisitIt() throws IOException {
+        try (NodeDirectory directory = NodeDirectory.open(data)) {
+            write(List.of("tables/t2", "processes/job/output.2", "processes.access/token"));
+            Files.setPosixFilePermissions(data.resolve("processes"), PosixFilePermissions.fromString("rwxr-xr-x"));
+
+            directory.restrictInRound(1);
+            assertEquals(List.of("processes/job/output.2"), exposed());
+
+            directory.restrictInRound(60);
+            assertEquals(List.of(), exposed());
+        }
+    }
+
+    @Test
     void aDirectoryThatOthersUseTooStaysOpenForThem() throws IOException {
         write(List.of("other/file"));
         NodeDirectory.open(data).close();
