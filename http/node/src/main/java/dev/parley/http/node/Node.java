@@ -112,6 +112,12 @@ public final class Node implements AutoCloseable {
         return parts.monitor().end();
     }
 
+    /** A counter that grows with each client's request to this node, and with each log entry, whichever node wrote the entry. */
+    public long activity() {
+        return parts.http().clientRequests()
+                + parts.runtime().replica().status().appliedIndex();
+    }
+
     /** Why the node refuses writes that take space; empty while its disk has enough. */
     public Optional<DiskShortage> diskShortage() {
         return parts.state().diskShortage();

@@ -64,6 +64,7 @@ public final class ParleyHttp implements AutoCloseable {
     private final WatcherRegistry watches;
     private final WebSockets sockets;
     private final HeapShare heap;
+    private final Meters meters;
     private final CountDownLatch end;
     private final LongSupplier nanos;
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -76,9 +77,11 @@ public final class ParleyHttp implements AutoCloseable {
             WatcherRegistry watches,
             WebSockets sockets,
             HeapShare heap,
+            Meters meters,
             CountDownLatch end,
             LongSupplier nanos) {
         this.heap = heap;
+        this.meters = meters;
         this.nanos = nanos;
         this.end = end;
         this.sockets = sockets;
@@ -180,7 +183,7 @@ public final class ParleyHttp implements AutoCloseable {
                 .start(() -> protocols.censusLoop().run(end));
         var rolloutEnds = new RolloutEndRecorder(node.replica(), audit, access::isOff, environment.epochMillis());
         Thread.ofVirtual().name("parley-rollout-ends").start(() -> rolloutEnds.run(end));
-        return new ParleyHttp(javalin, api, access, stopping, watches, sockets, heap, end, environment.nanos());
+        return new ParleyHttp(javalin, api, access, stopping, watches, sockets, heap, meters, end, environment.nanos());
     }
 
     HeapShare heap() {
@@ -290,6 +293,11 @@ public final class ParleyHttp implements AutoCloseable {
     /** How many requests failed because of a bug since the start. */
     public long faults() {
         return api.faults();
+    }
+
+    /** The number of clients' requests that this server has answered since its start. */
+    public long clientRequests() {
+        return meters.clientRequests();
     }
 
     /** From now on the node is not ready and long polls end; everything else goes on. */

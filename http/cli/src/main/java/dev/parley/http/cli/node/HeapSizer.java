@@ -8,8 +8,10 @@ import java.lang.management.MemoryUsage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 
 /**
@@ -35,26 +37,34 @@ final class HeapSizer {
     private final MemoryPoolMXBean survivor = pool("Survivor Space");
     private final MemoryPoolMXBean old = pool("Tenured Gen");
     private final GarbageCollectorMXBean youngCollector;
+    private final LongSupplier activity;
     private final HeapPolicy policy;
 
-    private HeapSizer(GarbageCollectorMXBean youngCollector) {
+    private HeapSizer(GarbageCollectorMXBean youngCollector, LongSupplier activity) {
         this.youngCollector = youngCollector;
-        this.policy = new HeapPolicy(new HeapPolicy.Sizes(
+        this.activity = activity;
+        var sizes = new HeapPolicy.Sizes(
                 young(MemoryUsage::getInit),
                 young(MemoryUsage::getMax),
-                old.getUsage().getInit()));
+                old.getUsage().getInit());
+        this.policy = new HeapPolicy(sizes, new Random()::nextDouble);
     }
 
-    /** Watches the heap until the process ends. */
-    static void start() {
-        Thread.ofPlatform().daemon().name("heap-sizer").start(() -> find().ifPresent(HeapSizer::watch));
+    /**
+     * Watches the heap until the process ends.
+     *
+     * @param activity counts the node's requests and log entries
+     */
+    static void start(LongSupplier activity) {
+        Thread.ofPlatform().daemon().name("heap-sizer").start(() -> find(activity)
+                .ifPresent(HeapSizer::watch));
     }
 
-    static Optional<HeapSizer> find() {
+    static Optional<HeapSizer> find(LongSupplier activity) {
         return ManagementFactory.getGarbageCollectorMXBeans().stream()
                 .filter(collector -> collector.getName().equals("Copy"))
                 .findFirst()
-                .map(HeapSizer::new);
+                .map(collector -> new HeapSizer(collector, activity));
     }
 
     private static MemoryPoolMXBean pool(String name) {
@@ -87,7 +97,8 @@ final class HeapSizer {
                 old.getCollectionUsage().getUsed(),
                 young(MemoryUsage::getCommitted),
                 youngCollector.getCollectionCount(),
-                TimeUnit.MILLISECONDS.toNanos(youngCollector.getCollectionTime()));
+                TimeUnit.MILLISECONDS.toNanos(youngCollector.getCollectionTime()),
+                activity.getAsLong());
     }
 
     void perform(HeapPolicy.Action action) {

@@ -74,8 +74,8 @@ public final class NodeCommand implements Runnable {
         UnknownJvmOptions.warn(terminal.environment(), terminal.err());
         join = join.isEmpty() || join.contains("://") ? join : "http://" + join;
         NodeConfig config = join.isEmpty() ? configured() : joined();
-        HeapSizer.start();
         var running = RunningNode.start(config, terminal);
+        HeapSizer.start(() -> running.node().activity());
         ServiceStart.tellStarted(terminal.environment(), terminal.err());
         if (endWithStdin) {
             running.endWith(terminal.in());

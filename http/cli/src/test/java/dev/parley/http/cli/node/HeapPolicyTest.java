@@ -17,19 +17,19 @@ final class HeapPolicyTest {
     private static final Optional<Action> EXPAND = Optional.of(Action.EXPAND);
     private static final Optional<Action> SHRINK = Optional.of(Action.SHRINK);
 
-    private final HeapPolicy policy = new HeapPolicy(new Sizes(16 * MIB, 1_365 * MIB, 16 * MIB));
+    private final HeapPolicy policy = new HeapPolicy(new Sizes(16 * MIB, 1_365 * MIB, 16 * MIB), () -> 0);
 
     private Optional<Action> withOld(long atMillis, long oldMib, long liveMib) {
-        return policy.next(new Sample(atMillis * MILLISECOND, oldMib * MIB, liveMib * MIB, 224 * MIB, 0, 0));
+        return policy.next(new Sample(atMillis * MILLISECOND, oldMib * MIB, liveMib * MIB, 224 * MIB, 0, 0, 0));
     }
 
     private Optional<Action> withYoungPauses(long atMillis, long pausedMillis, boolean canGrow) {
-        return policy.next(
-                new Sample(atMillis * MILLISECOND, 0, 0, (canGrow ? 224 : 1_000) * MIB, 0, pausedMillis * MILLISECOND));
+        return policy.next(new Sample(
+                atMillis * MILLISECOND, 0, 0, (canGrow ? 224 : 1_000) * MIB, 0, pausedMillis * MILLISECOND, 0));
     }
 
     private Optional<Action> withYoung(long atMillis, long youngMib, long collections) {
-        return policy.next(new Sample(atMillis * MILLISECOND, 30 * MIB, 0, youngMib * MIB, collections, 0));
+        return policy.next(new Sample(atMillis * MILLISECOND, 30 * MIB, 0, youngMib * MIB, collections, 0, 0));
     }
 
     @Test
@@ -62,14 +62,14 @@ final class HeapPolicyTest {
     @Test
     void anArrivingFleetExpandsTheYoungGenerationAtOnce() {
         assertEquals(NOTHING, withYoung(0, 16, 100));
-        assertEquals(EXPAND, policy.next(new Sample(1_000 * MILLISECOND, 60 * MIB, 0, 16 * MIB, 104, 0)));
+        assertEquals(EXPAND, policy.next(new Sample(1_000 * MILLISECOND, 60 * MIB, 0, 16 * MIB, 104, 0, 0)));
     }
 
     @Test
     void slowYoungCollectionsExpandTheHeapOnlyAfterTheStart() {
         assertEquals(NOTHING, withYoung(0, 16, 3));
-        assertEquals(NOTHING, policy.next(new Sample(2_000 * MILLISECOND, 0, 0, 16 * MIB, 4, 600 * MILLISECOND)));
-        assertEquals(EXPAND, policy.next(new Sample(4_000 * MILLISECOND, 0, 0, 16 * MIB, 13, 1_200 * MILLISECOND)));
+        assertEquals(NOTHING, policy.next(new Sample(2_000 * MILLISECOND, 0, 0, 16 * MIB, 4, 600 * MILLISECOND, 0)));
+        assertEquals(EXPAND, policy.next(new Sample(4_000 * MILLISECOND, 0, 0, 16 * MIB, 13, 1_200 * MILLISECOND, 0)));
     }
 
     @Test
@@ -107,7 +107,7 @@ final class HeapPolicyTest {
 
     @Test
     void theGarbageOfOrdinaryTrafficDoesNotEnlargeTheYoungGeneration() {
-        assertEquals(SHRINK, policy.next(new Sample(0, 120 * MIB, 20 * MIB, 48 * MIB, 500, 0)));
+        assertEquals(SHRINK, policy.next(new Sample(0, 120 * MIB, 20 * MIB, 48 * MIB, 500, 0, 0)));
     }
 
     @Test
@@ -118,10 +118,10 @@ final class HeapPolicyTest {
 
     @Test
     void aLargeInitialHeapIsNotCollectedEarly() {
-        var fixed = new HeapPolicy(new Sizes(1_365 * MIB, 1_365 * MIB, 2_700 * MIB));
+        var fixed = new HeapPolicy(new Sizes(1_365 * MIB, 1_365 * MIB, 2_700 * MIB), () -> 0);
 
-        assertEquals(NOTHING, fixed.next(new Sample(0, 2_000 * MIB, 0, 1_365 * MIB, 0, 0)));
-        assertEquals(NOTHING, fixed.next(new Sample(600_000 * MILLISECOND, 20 * MIB, 0, 1_365 * MIB, 0, 0)));
+        assertEquals(NOTHING, fixed.next(new Sample(0, 2_000 * MIB, 0, 1_365 * MIB, 0, 0, 0)));
+        assertEquals(NOTHING, fixed.next(new Sample(600_000 * MILLISECOND, 20 * MIB, 0, 1_365 * MIB, 0, 0, 0)));
     }
 
     @Test

@@ -26,7 +26,8 @@ final class HeapSizerTest {
     }
 
     public static void main(String[] arguments) {
-        HeapSizer sizer = HeapSizer.find().orElseThrow(() -> new AssertionError("the collector was not recognized"));
+        HeapSizer sizer =
+                HeapSizer.find(() -> 0).orElseThrow(() -> new AssertionError("the collector was not recognized"));
         LIVE.add(new byte[20 << 20]);
 
         sizer.perform(HeapPolicy.Action.EXPAND);

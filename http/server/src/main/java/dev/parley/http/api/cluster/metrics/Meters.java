@@ -58,7 +58,11 @@ public final class Meters {
     private volatile Optional<TurnUsage> turnUsage = Optional.empty();
 
     /** Requests that are counted together. */
-    private record Kind(String method, String route, int status) {}
+    private record Kind(String method, String route, int status) {
+        boolean isOfClient() {
+            return !route.startsWith("/internal/");
+        }
+    }
 
     public Meters(Replica replica, NodeFacts facts, StatusBoard board, WatcherRegistry watches) {
         this.replica = replica;
@@ -219,6 +223,14 @@ public final class Meters {
         requests.computeIfAbsent(new Kind(method, route, status), this::timer).record(nanos, TimeUnit.NANOSECONDS);
     }
 
+    /** The number of answered requests, without the requests of other nodes, which go on in an idle cluster. */
+    public long clientRequests() {
+        return requests.entrySet().stream()
+                .filter(entry -> entry.getKey().isOfClient())
+                .mapToLong(entry -> entry.getValue().count())
+                .sum();
+    }
+
     /** Measures what {@link #lastHour} tells until the end. */
     public void keepLastHour(LongSupplier epochMillis, CountDownLatch end) {
         lastHour.keep(() -> read(epochMillis.getAsLong()), end);
@@ -233,8 +245,8 @@ public final class Meters {
         long count = 0;
         double micros = 0;
         for (Map.Entry<Kind, Timer> entry : requests.entrySet()) {
-            String route = entry.getKey().route();
-            if (!route.startsWith("/internal/") && !TRANSFERS.contains(route)) {
+            Kind kind = entry.getKey();
+            if (kind.isOfClient() && !TRANSFERS.contains(kind.route())) {
                 count += entry.getValue().count();
                 micros += entry.getValue().totalTime(TimeUnit.MICROSECONDS);
             }

@@ -50,6 +50,17 @@ final class MetricsResourceTest {
     }
 
     @Test
+    void theRequestsOfOtherNodesDoNotCountAsClientRequests() {
+        try (TestServer fresh = TestServer.start()) {
+            fresh.get("/internal/v1/link");
+            fresh.put("/v1/kv/a", "1");
+            fresh.get("/v1/kv/a");
+            await().atMost(Duration.ofSeconds(10)).until(() -> fresh.http().clientRequests() >= 2);
+            assertEquals(2, fresh.http().clientRequests());
+        }
+    }
+
+    @Test
     void aLongRequestIsAttributedToItsCaller() {
         try (TestServer leader = TestServer.start()) {
             leader.node().useNewestFormat();
