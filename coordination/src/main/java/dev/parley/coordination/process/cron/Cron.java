@@ -35,11 +35,12 @@ public final class Cron implements ProcessFactory {
 
     /**
      * @param epochMillis the wall clock, which says when a tick is due
+     * @param nanos the monotonic clock, against which a jump of the wall clock shows
      * @param ids random
      */
-    public Cron(Actions actions, JobLog jobs, LongSupplier epochMillis, Supplier<UUID> ids) {
+    public Cron(Actions actions, JobLog jobs, LongSupplier epochMillis, LongSupplier nanos, Supplier<UUID> ids) {
         this.actions = actions;
-        this.shared = new JobRunner.Shared(jobs, epochMillis, ids, new JobTimer(jobs, epochMillis));
+        this.shared = new JobRunner.Shared(jobs, epochMillis, ids, new JobTimer(jobs, epochMillis, nanos));
     }
 
     private record Settings(Optional<TickPlan> plan, Optional<Action> action, List<Fault> faults) {}

@@ -35,6 +35,7 @@ final class JobTimer {
 
     private final JobLog jobs;
     private final LongSupplier epochMillis;
+    private final LongSupplier nanos;
     private final Set<Sleep> sleeps = ConcurrentHashMap.newKeySet();
     private final Mutex lock = new Mutex();
     private boolean hasThread;
@@ -49,9 +50,10 @@ final class JobTimer {
         }
     }
 
-    JobTimer(JobLog jobs, LongSupplier epochMillis) {
+    JobTimer(JobLog jobs, LongSupplier epochMillis, LongSupplier nanos) {
         this.jobs = jobs;
         this.epochMillis = epochMillis;
+        this.nanos = nanos;
     }
 
     /**
@@ -63,7 +65,7 @@ final class JobTimer {
         // The limit keeps a clock that has just jumped back by centuries from overflowing the nanoseconds.
         Duration time = Duration.ofMillis(
                 Math.clamp(due.toEpochMilli() - epochMillis.getAsLong(), 0, TickPlan.WAIT_MAX.toMillis()));
-        var sleep = new Sleep(job, position, due, System.nanoTime() + time.toNanos(), alarm);
+        var sleep = new Sleep(job, position, due, nanos.getAsLong() + time.toNanos(), alarm);
         sleeps.add(sleep);
         try {
             lock.run(this::ensureThread);
@@ -97,7 +99,7 @@ final class JobTimer {
 
     private void checkClock() {
         Instant now = Instant.ofEpochMilli(epochMillis.getAsLong());
-        long nowNanos = System.nanoTime();
+        long nowNanos = nanos.getAsLong();
         for (Sleep sleep : sleeps) {
             if (sleep.isOutdated(now, nowNanos)) {
                 sleep.alarm().ring();

@@ -83,6 +83,7 @@ class CronTest {
                     programs),
             new MemoryJobLog(),
             now::get,
+            System::nanoTime,
             UUID::randomUUID));
     private final List<RunningProcess> started = new ArrayList<>();
     private final List<String> said = new CopyOnWriteArrayList<>();

@@ -162,7 +162,7 @@ final class JobSimulation {
                     jobs,
                     JobSimulation.this::clock,
                     () -> new UUID(0, ++sequence),
-                    new JobTimer(jobs, JobSimulation.this::clock));
+                    new JobTimer(jobs, JobSimulation.this::clock, System::nanoTime));
             runner = new JobRunner(this, plan, (tick, instance) -> run(tick), shared);
         }
 

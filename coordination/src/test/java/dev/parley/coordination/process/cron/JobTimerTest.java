@@ -35,7 +35,7 @@ final class JobTimerTest {
     private final AtomicReference<Instant> now = new AtomicReference<>(NOON);
     private final List<Check> checks = new CopyOnWriteArrayList<>();
     private final List<Thread> sleepers = new ArrayList<>();
-    private final JobTimer timer = new JobTimer(new Requests(), () -> now.get().toEpochMilli());
+    private final JobTimer timer = new JobTimer(new Requests(), () -> now.get().toEpochMilli(), System::nanoTime);
     private volatile Set<String> requested = Set.of();
     private volatile Runnable duringCheck = () -> {};
 

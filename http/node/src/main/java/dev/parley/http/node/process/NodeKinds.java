@@ -43,8 +43,8 @@ final class NodeKinds implements AutoCloseable {
         List<Kind> all = new ArrayList<>(List.of(
                 new CommandKind(config.commands(), programs),
                 callbacks,
-                InstalledKinds.of(
-                        new Cron(actions, new ReplicaJobLog(replica), ambient.epochMillis(), ambient.ids()))));
+                InstalledKinds.of(new Cron(
+                        actions, new ReplicaJobLog(replica), ambient.epochMillis(), ambient.nanos(), ambient.ids()))));
         all.addAll(plugins);
         this.kinds = InstalledKinds.with(all);
     }
