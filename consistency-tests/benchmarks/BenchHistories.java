@@ -33,7 +33,8 @@ final class BenchHistories {
             Map.entry("probes", BenchHistories::probes),
             Map.entry("resumed-readers", BenchHistories::resumedReaders),
             Map.entry("semaphores", BenchHistories::semaphores),
-            Map.entry("singletons", BenchHistories::singletons)));
+            Map.entry("singletons", BenchHistories::singletons),
+            Map.entry("versioned-register", BenchHistories::versionedRegisters)));
 
     private static final int CLIENTS = 8;
     private static final int NODES = 3;
@@ -142,6 +143,17 @@ final class BenchHistories {
                 .collect(Collectors.joining(",", "{", "}"));
         for (int node = 0; node < NODES; node++) {
             ok("list", "", null, listed);
+        }
+    }
+
+    private void versionedRegisters() {
+        Map<String, Integer> versions = new HashMap<>();
+        while (hasRoom()) {
+            String key = anyName();
+            int value = operations;
+            String fields = ",'revision':" + ++revision + ",'version':" + versions.merge(key, 1, Integer::sum);
+            ok("write", key, value, value, fields);
+            ok("read", key, null, value, fields + ",'store_revision':" + revision);
         }
     }
 

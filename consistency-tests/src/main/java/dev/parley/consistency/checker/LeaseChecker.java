@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>A {@code renew-late} renews several {@code leases} once, as their TTL ends, and then reads the key of each. These leases also have the
  * time at which the {@code read} was answered, and {@code has_key}. A lease without an acknowledged renewal is read only after a refusal.
+ * A {@code tend} has such {@code leases} too, whose times may lie before its invocation.
  */
 final class LeaseChecker implements Checker {
 

@@ -13,7 +13,8 @@ import java.util.Set;
  *
  * <p>A {@code follow} by the reader in its argument returns the next {@code messages}, and whether the node reported a {@code gap}. A
  * {@code drain} does the same until the reader has reached the end, and also returns what that node had {@code listed} before. That listing
- * is the reference, because a channel may lose acknowledged messages together with the nodes that held them.
+ * is the reference, because a channel may lose acknowledged messages together with the nodes that held them. A gap
+ * excuses nothing if that listing is {@code whole}, that is, if no message has been dropped.
  */
 final class ResumedReadersChecker implements Checker {
     private record ReaderId(String topic, Json number) {}
@@ -52,14 +53,17 @@ final class ResumedReadersChecker implements Checker {
                     () -> name + " got message " + message.text() + " twice.",
                     first == null || first.id() == read.id() ? new Operation[] {read} : new Operation[] {read, first});
         }
-        if (reader.hasGap) {
+        if (reader.hasGap && !read.output().get("whole").isTrue()) {
             return;
         }
         for (Json message : read.output().get("listed").items()) {
             judgement.apply(
                     Rule.MISSED_MESSAGE,
                     reader.received.containsKey(message),
-                    () -> name + " never got message " + message.text() + ", and no node reported a gap.",
+                    () -> name + " never got message " + message.text()
+                            + (reader.hasGap
+                                    ? ". A node reported a gap, but nothing had been dropped."
+                                    : ", and no node reported a gap."),
                     read);
         }
     }

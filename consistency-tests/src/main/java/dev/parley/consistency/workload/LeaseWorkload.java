@@ -16,7 +16,8 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Keys under a lease of 2 s, which is renewed for a while, and then revoked or abandoned. The client's own clock decides: a key expired early when it is gone although less than the time to
- * live has passed since a successful renewal was sent. Other leases are {@linkplain LateRenewals renewed as they expire}.
+ * live has passed since a successful renewal was sent. Other leases are {@linkplain LateRenewals renewed as they expire},
+ * or {@linkplain LongLeases outlast several faults}.
  */
 final class LeaseWorkload implements Workload {
     static final String GUARANTEE = "keys live exactly as long as their lease";
@@ -24,14 +25,20 @@ final class LeaseWorkload implements Workload {
     private static final Duration TTL = Duration.ofSeconds(2);
 
     private final String prefix;
+    private final LongLeases longLeases;
     private final AtomicLong keys = new AtomicLong();
 
     LeaseWorkload(String prefix) {
         this.prefix = prefix + "/lease/";
+        this.longLeases = new LongLeases(prefix + "/long-lease/");
     }
 
     @Override
     public Call next(int client, Random random) {
+        return longLeases.dueVisit().orElseGet(() -> shortLease(random));
+    }
+
+    private Call shortLease(Random random) {
         String key = prefix + keys.incrementAndGet();
         Duration renewAfter = Duration.ofMillis(random.nextInt(900));
         return switch (random.nextInt(3)) {

@@ -66,7 +66,7 @@ final class LockProbes {
         probe.expectRefusal(Rule.OUTLIVED, put(probe.key("attached") + "?lease=" + revoked, "3"));
     }
 
-    private static List<String> holders(ProbeSession probe, Contest contest) {
+    static List<String> holders(ProbeSession probe, Contest contest) {
         return contest.holders(EventStream.parse(probe.value(contest.path(probe.name()))));
     }
 

@@ -78,6 +78,12 @@ record ParleyStore(NodeClient node) implements Store {
     }
 
     @Override
+    public Written putWithin(Duration timeout, String key, Json value) {
+        String target = NodeClient.key(key) + "?timeout=" + timeout.toMillis() + "ms";
+        return written(node.send("PUT", target, Map.of(), value.text()));
+    }
+
+    @Override
     public Written put(String key, Json value) {
         return written(put(node, key, value, Map.of()));
     }

@@ -28,6 +28,7 @@ public final class ProbeWorkload implements Workload {
                     WatchProbes.ALL,
                     FenceProbes.ALL,
                     LockProbes.ALL,
+                    ContentionProbes.ALL,
                     ConfigProbes.ALL,
                     ProcessProbes.ALL,
                     GossipProbes.ALL)

@@ -25,6 +25,7 @@ final class ResumedReadersWorkload implements Workload {
     static final String GUARANTEE = "readers of rooms and channels resume at any node, and get each message once";
 
     private static final Duration SESSION = Duration.ofMillis(200);
+    private static final String ROOM = "the room";
     private static final int PAGE = 1_000;
 
     /**
@@ -51,7 +52,7 @@ final class ResumedReadersWorkload implements Workload {
         String room = "/v1/chat/rooms/" + prefix;
         String channel = "/v1/channels/" + prefix + "/messages";
         this.topics = List.of(
-                new Topic("the room", room + "/messages", room + "/events", "position", "text"),
+                new Topic(ROOM, room + "/messages", room + "/events", "position", "text"),
                 new Topic("the channel", channel, channel, "next", "data"));
     }
 
@@ -173,6 +174,8 @@ final class ResumedReadersWorkload implements Workload {
                 .flatMap(listed -> listAll(node, topic, positionOf(reader)).map(rest -> {
                     Map<String, Json> result = advance(reader, rest);
                     result.put("listed", new Json.Array(listed.messages()));
+                    // A channel may have a gap after any failure. A room has one only if it has dropped messages.
+                    result.put("whole", Json.of(topic.key().equals(ROOM) && !listed.hasGap()));
                     return Completion.ok(Store.object(result));
                 }))
                 .orElse(Completion.fail(Json.NULL, "the node did not return messages"));

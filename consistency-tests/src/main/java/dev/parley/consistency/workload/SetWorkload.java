@@ -5,6 +5,7 @@ import dev.parley.consistency.checker.Checkers;
 import dev.parley.consistency.checker.SetFullChecker;
 import dev.parley.consistency.history.HistoryEvent;
 import dev.parley.consistency.json.Json;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -28,9 +29,20 @@ final class SetWorkload implements Workload {
             return read(set);
         }
         Json element = Json.of(elements.incrementAndGet());
-        return new Call("add", set, element, node -> Store.of(node)
-                .put(set + "/" + element.text(), element)
-                .completion(element));
+        String key = set + "/" + element.text();
+        Optional<Duration> timeout = random.nextInt(3) == 0 ? Optional.of(shortTimeout(random)) : Optional.empty();
+        return new Call(
+                "add", set, element, node -> timeout.map(limit -> Store.of(node).putWithin(limit, key, element))
+                        .orElseGet(() -> Store.of(node).put(key, element))
+                        .completion(element));
+    }
+
+    /**
+     * By default, the client gives up as early as the node, and never learns what the node says about a write that ran out of time. These
+     * timeouts, from 250 ms to 4 s, end in every phase of a failover.
+     */
+    private static Duration shortTimeout(Random random) {
+        return Duration.ofMillis((long) (250 * Math.pow(16, random.nextDouble())));
     }
 
     static Call read(String set) {

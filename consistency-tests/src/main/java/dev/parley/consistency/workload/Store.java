@@ -125,6 +125,11 @@ interface Store {
 
     Written put(String key, Json value);
 
+    /** Asks the node to respond within a time, if the API has such a parameter. */
+    default Written putWithin(Duration timeout, String key, Json value) {
+        return put(key, value);
+    }
+
     /** Writes if the key still has the revision of the item. */
     Written exchange(String key, Item before, Json value);
 

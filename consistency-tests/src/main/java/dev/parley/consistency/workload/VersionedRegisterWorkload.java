@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 /** As the workload {@code register}, with unique values and with the version and revision of every answer. Finds wrong revisions as well. */
 final class VersionedRegisterWorkload implements Workload {
@@ -27,7 +28,7 @@ final class VersionedRegisterWorkload implements Workload {
         String key = keys.next(random);
         int kind = client % 4 == 3 ? 0 : random.nextInt(4);
         return switch (kind) {
-            case 0, 1 -> read(key);
+            case 0, 1 -> random.nextInt(3) == 0 ? read(key, store -> store.snapshot(List.of(key))) : read(key);
             case 2 -> {
                 Json value = Json.of(values.incrementAndGet());
                 yield new Call("write", key, value, node -> Store.of(node)
@@ -42,8 +43,13 @@ final class VersionedRegisterWorkload implements Workload {
     }
 
     private static Call read(String key) {
+        return read(key, store -> store.snapshot(key));
+    }
+
+    /** @param request a plain read, or a transaction that only reads */
+    private static Call read(String key, Function<Store, Store.Read<Store.Listing>> request) {
         return new Call(
-                "read", key, Json.NULL, node -> Store.of(node).snapshot(key).then(snapshot -> {
+                "read", key, Json.NULL, node -> request.apply(Store.of(node)).then(snapshot -> {
                     Store.Item item = snapshot.item(key);
                     return Completion.ok(item.value())
                             .with("revision", Json.of(item.revision()))

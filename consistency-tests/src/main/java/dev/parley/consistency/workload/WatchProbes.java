@@ -66,7 +66,7 @@ final class WatchProbes {
         probe.expect(Rule.WRONG_WATCH, "The revisions in the snapshot and the later events", revisions, delivered);
     }
 
-    private static List<Json> through(ProbeSession probe, LiveStream watch, long revision) {
+    static List<Json> through(ProbeSession probe, LiveStream watch, long revision) {
         probe.expectEventually(
                 Rule.WRONG_WATCH,
                 "The watch did not reach revision " + revision,

@@ -8,6 +8,7 @@ import static dev.parley.consistency.run.PlantedBug.text;
 import static dev.parley.consistency.run.PlantedBug.withoutHeader;
 
 import dev.parley.consistency.checker.Rule;
+import dev.parley.consistency.json.JsonParser;
 import dev.parley.consistency.run.LyingProxy.Exchange;
 import dev.parley.consistency.run.LyingProxy.Lie;
 import java.util.List;
@@ -77,6 +78,23 @@ final class ProbeBugs {
                     "applied-puts",
                     Rule.NOT_APPLIED,
                     olderRevision("GET .*consistency=stale.*")),
+            bug(
+                    "a watch skips some changes",
+                    "neighbouring-watches",
+                    Rule.WRONG_WATCH,
+                    request("PUT .*/1/a", sent -> sent.ask("PUT", sent.target))),
+            bug("any holder's fence passes", "fellow-holders", Rule.OVERTAKEN, withoutHeader("PUT .*", "parley-fence")),
+            bug(
+                    "a withdrawal releases the retry's grant",
+                    "retried-wait",
+                    Rule.OVERLAPPING_HOLDS,
+                    response(ACQUISITION, sent -> {
+                        if (sent.body.contains("waiter") && !sent.headers.containsKey("prefer")) {
+                            String token =
+                                    JsonParser.parse(sent.response).get("token").text();
+                            sent.ask("DELETE", sent.target + "/holders/" + token);
+                        }
+                    })),
             bug("a count is stale", "current-reads", Rule.STALE_READ, olderRevision("GET .*count_only.*")),
             bug(
                     "a listing ignores its revision",
