@@ -74,6 +74,15 @@ public interface Cluster extends AutoCloseable {
     }
 
     /**
+     * As {@link #slow}, but delays only ZooKeeper's connections, and throttles nothing.
+     *
+     * @throws ClusterException when this kind of cluster cannot do it
+     */
+    default SlowNetwork slowZooKeeper(Duration delay) {
+        throw new ClusterException("a cluster of " + describe() + " does not support slowing down the network");
+    }
+
+    /**
      * Runs {@code parley} in the data directory of a node that is down, and returns its standard output.
      *
      * @throws ClusterException when the command fails, or this kind of cluster cannot run it

@@ -374,8 +374,18 @@ public final class Docker implements Cluster {
 
     @Override
     public SlowNetwork slow(Duration delay, long bytesPerSecond) {
+        return slow(DockerSlowNetwork.ALL_PORTS, delay, bytesPerSecond);
+    }
+
+    @Override
+    public SlowNetwork slowZooKeeper(Duration delay) {
+        return slow(DockerSlowNetwork.ZOOKEEPER_PORTS, delay, Long.MAX_VALUE);
+    }
+
+    private SlowNetwork slow(List<Integer> ports, Duration delay, long bytesPerSecond) {
         return new DockerSlowNetwork(
                 Stream.of(machines, servers).<Machine>flatMap(List::stream).toList(),
+                ports,
                 suiteAddress(),
                 new Link.Delay(delay, delay),
                 bytesPerSecond);

@@ -12,14 +12,17 @@ import java.util.concurrent.locks.LockSupport;
  * program notices. This works on kernels without {@code tc netem}, too.
  */
 final class DockerSlowNetwork implements SlowNetwork {
-    private static final List<Integer> PORTS = List.of(7070, 2181, 2888, 3888);
+    static final List<Integer> ALL_PORTS = List.of(7070, 2181, 2888, 3888);
+    static final List<Integer> ZOOKEEPER_PORTS = List.of(2181, 2888, 3888);
+
     /** Every connection between nodes carries a packet within this time, which breaks it. */
     private static final long BREAK_NANOS = 1_500_000_000L;
 
     private final List<Machine> machines;
     private final List<Link> links = new ArrayList<>();
 
-    DockerSlowNetwork(List<Machine> machines, String gateway, Link.Delay delay, long bytesPerSecond) {
+    DockerSlowNetwork(
+            List<Machine> machines, List<Integer> ports, String gateway, Link.Delay delay, long bytesPerSecond) {
         this.machines = machines.stream()
                 .filter(machine -> machine.state() == Machine.State.RUNNING)
                 .toList();
@@ -28,7 +31,7 @@ final class DockerSlowNetwork implements SlowNetwork {
             List<StringBuilder> rules =
                     this.machines.stream().map(machine -> new StringBuilder()).toList();
             for (Machine called : machines) {
-                for (int port : PORTS) {
+                for (int port : ports) {
                     Link link = new Link(on, new InetSocketAddress(called.address(), port), delay, bytesPerSecond);
                     links.add(link);
                     for (int caller = 0; caller < this.machines.size(); caller++) {

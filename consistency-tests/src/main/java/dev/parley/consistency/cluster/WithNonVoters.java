@@ -76,6 +76,11 @@ public final class WithNonVoters implements Cluster {
     }
 
     @Override
+    public SlowNetwork slowZooKeeper(Duration delay) {
+        return founders.slowZooKeeper(delay);
+    }
+
+    @Override
     public String describe() {
         return founders.describe() + ", plus "
                 + (machines.size() - founders.machines().size()) + " without a vote";

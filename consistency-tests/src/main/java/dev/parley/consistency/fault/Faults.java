@@ -87,7 +87,8 @@ public final class Faults {
                 "drops the ZooKeeper leader's incoming packets, and resets its followers' connections",
                 Shape.LEADER_SILENT);
         add("compact", "compacts the history up to the latest revision", Compact::new);
-        add("slow", "delays and throttles the connections between nodes", Slow::new);
+        add("slow", "delays and throttles the connections between nodes", () -> new Slow(Slow.Traffic.ALL));
+        add("slow-zookeeper", "delays only ZooKeeper's connections", () -> new Slow(Slow.Traffic.ZOOKEEPER));
         add("shrink", "removes a node, and adds it again later", Shrink::new);
         add("churn", "makes nodes flush, merge and trim constantly, using small memtables", Churn::new, Churn.SETTINGS);
         add(

@@ -39,6 +39,9 @@ public record SuiteRun(String group, String workload, List<String> faults, List<
 
     private static final List<String> QUICK_OTHERS = List.of("kill", "partition-one", "pause");
 
+    /** The probes get this fault in a run of its own, because their stale reads need a node whose log lags. */
+    private static final String LAGGING_FAULT = "slow-zookeeper";
+
     /** The groups of the full suite with their faults, of which each run gets three. */
     private static final Map<String, List<String>> GROUPS = new LinkedHashMap<>();
 
@@ -70,7 +73,8 @@ public record SuiteRun(String group, String workload, List<String> faults, List<
                         "partition-one-way",
                         "partition-ring",
                         "partition-bridge",
-                        "partition-peers"));
+                        "partition-peers",
+                        LAGGING_FAULT));
         GROUPS.put("clock", List.of("clock"));
         GROUPS.put(
                 "disk",
@@ -236,6 +240,9 @@ public record SuiteRun(String group, String workload, List<String> faults, List<
         Load.DENSE_WORKLOADS.stream()
                 .filter(workloads::contains)
                 .forEach(workload -> runs.add(new SuiteRun(Load.DENSE_FAULT, workload, List.of(Load.DENSE_FAULT))));
+        if (workloads.contains("probes")) {
+            runs.add(new SuiteRun(LAGGING_FAULT, "probes", List.of(LAGGING_FAULT)));
+        }
         Workloads.WITH_WORKERS.stream()
                 .filter(workloads::contains)
                 .forEach(workload -> runs.add(new SuiteRun("workers", workload, WORKER_FAULTS)));

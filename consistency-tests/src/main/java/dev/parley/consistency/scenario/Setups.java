@@ -78,6 +78,13 @@ final class Setups {
                 Faults.named("short-pauses").orElseThrow());
     }
 
+    static Setup slowZooKeeper(TestBed bed) {
+        return Setup.disturbed(
+                bed.containers(3, Map.of()),
+                "slow-zookeeper",
+                Faults.named("slow-zookeeper").orElseThrow());
+    }
+
     static Setup isolatedNode(TestBed bed) {
         return Setup.disturbed(
                 bed.containers(3, Map.of()),

@@ -150,7 +150,7 @@ public final class Variants {
             variant(
                     "applied-proposal",
                     "applied=all waits for the revision of the proposal instead of the commit",
-                    listed("repeated-probes", "probes", Duration.ofMinutes(1), 10, 150, Setups::shortPauses)),
+                    listed("slow-zookeeper", "probes", Duration.ofMinutes(1), 10, 150, Setups::slowZooKeeper)),
             variant(
                     "ignored-labels",
                     "a roll-out reaches clients that lack its labels",

@@ -34,7 +34,7 @@ class SuiteRunTest {
                         .distinct()
                         .count());
         assertEquals(
-                7 * WORKLOADS.size() + Workloads.WITH_WORKERS.size() + Load.DENSE_WORKLOADS.size(),
+                7 * WORKLOADS.size() + Workloads.WITH_WORKERS.size() + Load.DENSE_WORKLOADS.size() + 1,
                 SuiteRun.full(WORKLOADS).stream()
                         .filter(run ->
                                 run.apis().equals(List.of(Api.PARLEY)) && !run.changesVoters() && !run.isDisaster())
