@@ -76,7 +76,7 @@ final class Runbook {
             }
             case Procedure.ReplaceDisk(String node) -> replaceDisk(step, node);
             case Procedure.ReplaceMachine(String lost, String successor) -> replaceMachine(lost, successor, contact);
-            case Procedure.RenameHost(String node) -> move(node, step.before().names(Node::isListed));
+            case Procedure.RenameHost(String node) -> move(node, step.before());
             case Procedure.Restore restore -> restore(step, restore);
             case Procedure.Recover recover -> recover(step, recover);
             case OnAllNodes procedure -> perform(procedure, all, contact);
@@ -158,8 +158,8 @@ final class Runbook {
         remove(lost, contact);
     }
 
-    /** README.md, "Moving a server". The port changes too, because both host names lead to this machine. */
-    private void move(String node, List<String> listed) {
+    /** README.md, "The ensemble is stored". The port changes too, because both host names lead to this machine. */
+    private void move(String node, ClusterModel cluster) {
         Address former = address(node);
         var next = new Address(former.host().equals(HOST) ? OTHER_HOST : HOST, ports.takeForNode());
         operator.stop(node);
@@ -169,8 +169,16 @@ final class Runbook {
         operator.run("sed -i.old 's|address: .*|address: " + next.host() + "|; s|port: .*|port: "
                 + next.ports().http() + "|' " + node + "/node.yaml pki/" + node + "/node.yaml");
         operator.run("sed -i.old 's|=" + former.inPeers() + "|=" + next.inPeers() + "|' n*/node.yaml pki/*/node.yaml");
-        start(List.of(node));
-        restartInTurn(listed.stream().filter(other -> !other.equals(node)).toList());
+        List<String> listed = cluster.names(Node::isListed);
+        List<String> others =
+                listed.stream().filter(other -> !other.equals(node)).toList();
+        if (cluster.node(node).votes() && cluster.failuresTolerated() == 0) {
+            others.forEach(operator::stop);
+            start(listed);
+        } else {
+            start(List.of(node));
+            restartInTurn(others);
+        }
     }
 
     /** production.md, "Restore three machines", and backup.md, "Restoring". */
