@@ -1,7 +1,9 @@
 package dev.parley.consistency.fault;
 
+import dev.parley.consistency.client.MachineProbe;
 import dev.parley.consistency.cluster.Ability;
 import dev.parley.consistency.cluster.Cluster;
+import dev.parley.consistency.cluster.Polling;
 import dev.parley.consistency.cluster.SlowNetwork;
 import java.time.Duration;
 import java.util.Optional;
@@ -25,6 +27,7 @@ final class Slow implements Fault {
     private static final int KIBIBYTES_MAX = 1024;
     private static final int ZOOKEEPER_DELAY_MILLIS_MIN = 20;
     private static final int ZOOKEEPER_DELAY_MILLIS_MAX = 60;
+    private static final Duration READY_WITHIN = Duration.ofSeconds(6);
 
     private final Traffic traffic;
     private Optional<SlowNetwork> network = Optional.empty();
@@ -56,6 +59,9 @@ final class Slow implements Fault {
     private String slowZooKeeper(Cluster cluster, Random random) {
         int delay = random.nextInt(ZOOKEEPER_DELAY_MILLIS_MIN, ZOOKEEPER_DELAY_MILLIS_MAX);
         network = Optional.of(cluster.slowZooKeeper(Duration.ofMillis(delay)));
+        // The delay begins by breaking all connections, and the election would otherwise use up most of the fault's
+        // time.
+        Polling.await(() -> MachineProbe.areReady(cluster.machines()), READY_WITHIN);
         return delay + " ms each way";
     }
 

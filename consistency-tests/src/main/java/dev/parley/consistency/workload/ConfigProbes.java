@@ -7,6 +7,7 @@ import static dev.parley.consistency.workload.ProbeSession.column;
 import static dev.parley.consistency.workload.ProbeSession.revision;
 
 import dev.parley.consistency.checker.Rule;
+import dev.parley.consistency.client.NodeClient;
 import dev.parley.consistency.client.Pages;
 import dev.parley.consistency.client.Reply;
 import dev.parley.consistency.json.Json;
@@ -60,7 +61,7 @@ final class ConfigProbes {
     private static void applied(ProbeSession probe) {
         boolean isForAll = probe.random().nextInt(3) > 0;
         for (ProbeRequest change : changes(probe, "?timeout=2s&applied=" + (isForAll ? "all" : "majority"))) {
-            Reply reply = changeAndReadStale(probe, change);
+            Reply reply = changeAndReadStale(probe, change, probe.own(), probe.other());
             if (reply.status() != 202 && reply.member("proposal") instanceof Json.Text(String id)) {
                 List<String> missing =
                         voters(probe.read("/v1/config-proposals/" + id).json());
@@ -75,22 +76,28 @@ final class ConfigProbes {
         }
     }
 
-    /** A node that confirms too early lags for only a moment, so this probe does nothing but try that moment. */
+    /**
+     * A node that confirms too early lags for only a moment, so this probe does nothing but try that moment. The two nodes take turns,
+     * because only the one that is further from ZooKeeper's leader lags.
+     */
     private static void appliedPuts(ProbeSession probe) {
+        List<NodeClient> nodes = List.of(probe.own(), probe.other());
         for (int value = 0; value < APPLIED_PUTS; value++) {
-            changeAndReadStale(probe, put(probe.entry("a") + "?timeout=2s&applied=all", Integer.toString(value)));
+            ProbeRequest change = put(probe.entry("a") + "?timeout=2s&applied=all", Integer.toString(value));
+            changeAndReadStale(probe, change, nodes.get(value % 2), nodes.get(1 - value % 2));
         }
     }
 
-    /** Makes a change, and expects the other node to show it at once if that node has confirmed it. */
-    private static Reply changeAndReadStale(ProbeSession probe, ProbeRequest change) {
+    /** Makes a change, and expects the reader to show it at once if that node has confirmed it. */
+    private static Reply changeAndReadStale(
+            ProbeSession probe, ProbeRequest change, NodeClient writer, NodeClient reader) {
         String stale = "/v1/config?consistency=stale&prefix=" + probe.name() + "/";
         long sent = System.nanoTime();
-        Reply reply = probe.write(change);
-        long shown = revision(probe.read(stale));
+        Reply reply = probe.succeed(writer, change);
+        long shown = revision(probe.succeed(reader, ProbeRequest.get(stale)));
         // A node that has restarted meanwhile applies the change again.
-        String other = probe.requireRunningSince(probe.other(), sent);
-        if (reply.member("applied").members().containsKey(other)) {
+        String name = probe.requireRunningSince(reader, sent);
+        if (reply.member("applied").members().containsKey(name)) {
             probe.expect(
                     Rule.NOT_APPLIED,
                     "The revision of a node that had confirmed " + change,
