@@ -32,8 +32,11 @@ final class ContentionProbes {
     private static final int WRITES_EACH = 9;
     private static final int HOLDERS = 3;
 
-    /** A node withdraws a waiting request up to two seconds after its connection has broken. */
-    private static final Duration WITHDRAWN_WITHIN = Duration.ofMillis(2_500);
+    /** A node looks for broken connections twice a second. A request that gets its grant before then is never withdrawn. */
+    private static final Duration NOTICED_WITHIN = Duration.ofMillis(700);
+
+    /** A node withdraws a waiting request up to two seconds after it has noticed the broken connection. */
+    private static final Duration WITHDRAWN_WITHIN = NOTICED_WITHIN.plusSeconds(2);
 
     private record Change(int watch, long revision) {}
 
@@ -112,9 +115,10 @@ final class ContentionProbes {
         probe.await(path, state -> contest.waiters(state).contains("waiter"));
         probe.require(original.cancel(true), "the original request did not wait");
         Deadline withdrawal = Deadline.in(WITHDRAWN_WITHIN);
+        Deadline.in(NOTICED_WITHIN).await(Duration.ZERO);
         Future<Reply> retry = probe.begin(probe.other(), wait);
-        // The retry comes before or after the release, by chance.
-        Deadline.in(Duration.ofMillis(probe.random().nextInt(100))).await(Duration.ZERO);
+        // The retry usually takes over the place before the release, and sometimes after it.
+        Deadline.in(Duration.ofMillis(probe.random().nextInt(200))).await(Duration.ZERO);
         probe.write(contest.release(probe.name(), token));
         probe.expectEventually(
                 Rule.STUCK_WAITER, "After the release, a retry went on waiting", () -> Optional.of(retry.isDone()));

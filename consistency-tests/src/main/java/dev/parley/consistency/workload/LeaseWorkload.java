@@ -133,7 +133,7 @@ final class LeaseWorkload implements Workload {
 
     @Override
     public List<Call> lastReads() {
-        return List.of();
+        return longLeases.lastVisit();
     }
 
     @Override

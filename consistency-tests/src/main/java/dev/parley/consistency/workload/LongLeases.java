@@ -25,6 +25,9 @@ final class LongLeases {
     private static final Duration RENEWED_AFTER = Duration.ofSeconds(16);
     private static final Duration VISIT_EVERY = Duration.ofMillis(700);
 
+    /** A new leader's grace period is 10 s, and frequent failovers keep extending it. */
+    private static final Duration WATCHED_AFTER_FAULTS = Duration.ofSeconds(11);
+
     private static final class LongLease {
         private final String id;
         private final String key;
@@ -67,6 +70,30 @@ final class LongLeases {
                 isVisiting.set(false);
             }
         }));
+    }
+
+    /** Returns the call that watches the renewed leases through the last grace period, or nothing if there are none. Clients must have stopped. */
+    List<Call> lastVisit() {
+        return isVisiting.get() || !hasRenewedLease()
+                ? List.of()
+                : List.of(new Call(NAME, prefix, Json.NULL, this::watch));
+    }
+
+    private boolean hasRenewedLease() {
+        return leases.stream().anyMatch(lease -> lease.renewedNanos.isPresent());
+    }
+
+    private Completion watch(NodeClient node) {
+        long begun = System.nanoTime();
+        Deadline end = Deadline.in(WATCHED_AFTER_FAULTS);
+        List<Json> seen = new ArrayList<>();
+        while (hasRenewedLease() && !end.hasPassed() && !Thread.currentThread().isInterrupted()) {
+            leases.removeIf(lease -> lease.age().compareTo(TTL) >= 0);
+            readRenewed(Store.of(node), begun, seen);
+            Deadline.in(VISIT_EVERY).await(Duration.ZERO);
+        }
+        leases.clear();
+        return Completion.ok(Json.NULL).with("leases", new Json.Array(seen));
     }
 
     private Completion visit(NodeClient node) {
