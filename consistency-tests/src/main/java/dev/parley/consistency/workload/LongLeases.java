@@ -14,14 +14,15 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * The operation {@code tend}, which looks after leases that outlast several faults. A new leader gives every lease a grace period, which
- * hides what the cluster has recorded about a short lease. These leases are longer than that period, and are renewed once, late in their
- * life. A new one begins with each visit, so some renewal comes just before each failover.
+ * hides what the cluster has recorded about a short lease. These leases are longer than that period, and are renewed once, as late as
+ * possible. Each visit grants two leases and renews only the oldest one, so that an outage leaves no gap in the supply, and some renewal
+ * comes just before each failover.
  */
 @NullMarked
 final class LongLeases {
     static final String NAME = "tend";
 
-    private static final Duration TTL = Duration.ofSeconds(24);
+    private static final Duration TTL = Duration.ofSeconds(30);
     private static final Duration RENEWED_AFTER = Duration.ofSeconds(16);
     private static final Duration VISIT_EVERY = Duration.ofMillis(700);
 
@@ -88,7 +89,6 @@ final class LongLeases {
         Deadline end = Deadline.in(WATCHED_AFTER_FAULTS);
         List<Json> seen = new ArrayList<>();
         while (hasRenewedLease() && !end.hasPassed() && !Thread.currentThread().isInterrupted()) {
-            leases.removeIf(lease -> lease.age().compareTo(TTL) >= 0);
             readRenewed(Store.of(node), begun, seen);
             Deadline.in(VISIT_EVERY).await(Duration.ZERO);
         }
@@ -100,20 +100,24 @@ final class LongLeases {
         long begun = System.nanoTime();
         // A paused node must not keep the leases from the next client, whose node may respond.
         Store store = Store.of(node.withTimeout(Duration.ofSeconds(1)));
-        leases.removeIf(lease -> lease.age().compareTo(TTL) >= 0);
         List<Json> seen = new ArrayList<>();
-        boolean hasResponded = renewDue(store, begun, seen) && readRenewed(store, begun, seen) && grant(store);
+        boolean hasResponded =
+                renewOldest(store, begun, seen) && readRenewed(store, begun, seen) && grant(store) && grant(store);
         Completion completion =
                 hasResponded ? Completion.ok(Json.NULL) : Completion.fail(Json.NULL, "the node did not respond");
         return completion.with("leases", new Json.Array(seen));
     }
 
-    private boolean renewDue(Store store, long begun, List<Json> seen) {
+    /** A lease may be older than its TTL, because an outage does not count against the lease. */
+    private boolean renewOldest(Store store, long begun, List<Json> seen) {
         for (LongLease lease : List.copyOf(leases)) {
             if (lease.renewedNanos.isEmpty() && lease.age().compareTo(RENEWED_AFTER) >= 0) {
                 long sent = System.nanoTime();
                 switch (store.keepAlive(lease.id)) {
-                    case KEPT -> lease.renewedNanos = OptionalLong.of(sent);
+                    case KEPT -> {
+                        lease.renewedNanos = OptionalLong.of(sent);
+                        return true;
+                    }
                     case GONE -> {
                         seen.add(facts(lease, begun, Map.of("gone", Json.of(System.nanoTime() - begun))));
                         leases.remove(lease);
