@@ -88,7 +88,7 @@ class HtmlReportTest {
         assertShows(
                 report("leases"),
                 "<h1>The model leases found no violation in 2 successful operations</h1>",
-                "not tested (2 of 4 rules): endless, partly-expired.",
+                "not tested (4 of 6 rules): endless, partly-expired, ignored-renewal, revived-lease.",
                 "last acknowledged renewal<td>2 times",
                 "in one revision<td>never");
     }
