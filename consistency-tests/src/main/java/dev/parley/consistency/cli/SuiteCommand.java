@@ -75,7 +75,7 @@ final class SuiteCommand implements Callable<Integer> {
             paramLabel = "GROUP",
             description =
                     "With --full, run only these groups: process, network, clock, disk, stall, membership, voters,"
-                            + " secure, short-pauses, workers, old-copy, lost-majority.")
+                            + " secure, short-pauses, slow-zookeeper, workers, old-copy, lost-majority.")
     private List<String> groups = List.of();
 
     @Option(
