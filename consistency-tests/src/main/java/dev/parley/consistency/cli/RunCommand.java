@@ -14,12 +14,12 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 @Command(
@@ -28,7 +28,6 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         footer = {"", "Each run writes history.jsonl, verdict.json and report.html to its own directory."})
 final class RunCommand implements Callable<Integer> {
-    private static final Load LOAD = new Load(10, 150);
     private static final int FINDINGS_SHOWN = 5;
 
     @Spec
@@ -71,15 +70,18 @@ final class RunCommand implements Callable<Integer> {
     @Option(
             names = "--clients",
             paramLabel = "N",
-            description = "Number of concurrent clients. Default: 10, or 120 for some workloads with short-pauses.")
-    private Optional<Integer> clients = Optional.empty();
+            defaultValue = "10",
+            description = "Number of concurrent clients. Default: ${DEFAULT-VALUE}, or 120 for some workloads with"
+                    + " short-pauses.")
+    private int clients;
 
     @Option(
             names = "--rate",
             paramLabel = "N",
-            description = "Operations per second, across all clients. Default: 150, or 900 for some workloads with"
-                    + " short-pauses.")
-    private Optional<Integer> rate = Optional.empty();
+            defaultValue = "150",
+            description = "Operations per second, across all clients. Default: ${DEFAULT-VALUE}, or 900 for some"
+                    + " workloads with short-pauses.")
+    private int rate;
 
     @Option(
             names = "--timeout",
@@ -149,18 +151,19 @@ final class RunCommand implements Callable<Integer> {
         }
         runner.checkApis(spec, api.chosen());
         api.check(spec, workload);
-        Load load = LOAD.adaptedTo(workload, faults);
+        Load load = load();
         return Usage.check(
-                        spec,
-                        () -> new Plan(
-                                workload,
-                                faults,
-                                time,
-                                clients.orElse(load.clients()),
-                                rate.orElse(load.rate()),
-                                seed.seed(),
-                                timeout))
+                        spec, () -> new Plan(workload, faults, time, load.clients(), load.rate(), seed.seed(), timeout))
                 .by(api.chosen());
+    }
+
+    /** Adapts the defaults to the faults, and keeps each value that the user has given. */
+    private Load load() {
+        Load adapted = new Load(clients, rate).adaptedTo(workload, faults);
+        ParseResult given = spec.commandLine().getParseResult();
+        return new Load(
+                given.hasMatchedOption("--clients") ? clients : adapted.clients(),
+                given.hasMatchedOption("--rate") ? rate : adapted.rate());
     }
 
     private void checkDisaster(String fault) {
