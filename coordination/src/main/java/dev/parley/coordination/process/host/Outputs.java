@@ -191,11 +191,14 @@ final class Outputs implements AutoCloseable {
         listeners.computeIfAbsent(voice.name, none -> new ArrayList<>()).add(follow.listener());
         int since = (int) Math.max(0, voice.written + 1 - follow.next());
         List<LogLine> lines = voice.files.newest(follow.newest() + since);
-        long before =
+        int before = (int)
                 lines.stream().filter(line -> line.number() < follow.next()).count();
-        int tooOld = (int) Math.max(0, before - follow.newest());
-        tell(voice.name, follow.listener(), lines.subList(tooOld, lines.size()));
+        int tooOld = Math.max(0, before - follow.newest());
+        tell(voice.name, follow.listener(), lines.subList(tooOld, before));
         follow.listener().caughtUp();
+        if (listeners.getOrDefault(voice.name, List.of()).contains(follow.listener())) {
+            tell(voice.name, follow.listener(), lines.subList(before, lines.size()));
+        }
     }
 
     /** A listener that fails is told nothing more. */

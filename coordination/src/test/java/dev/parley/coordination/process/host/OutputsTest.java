@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.coordination.process.Kind.LogSink;
 import dev.parley.coordination.process.ProcessHost.LogLine;
+import dev.parley.coordination.process.ProcessHost.LogListener;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,6 +73,35 @@ class OutputsTest {
                     lines.stream().map(LogLine::text).toList());
             assertEquals(new LogLine(60, 42, "err", "line 60"), lines.getLast());
         }
+    }
+
+    /** The writer is held up, so that it writes the lines from before and after the call in one batch. */
+    @Test
+    void aLineFromAfterTheCallIsNotAmongTheRecentLines() {
+        CountDownLatch said = new CountDownLatch(1);
+        List<String> heard = new CopyOnWriteArrayList<>();
+        try (Outputs outputs = open(1 << 20, 3)) {
+            outputs.follow("slow", 0, line -> await().atMost(LONG).until(() -> said.getCount() == 0));
+            outputs.sink("slow").line("out", "holds the writer up");
+            LogSink sink = outputs.sink("a");
+            sink.line("out", "too old");
+            sink.line("out", "recent");
+            outputs.follow("a", 1, new LogListener() {
+                @Override
+                public void line(LogLine line) {
+                    heard.add(line.text());
+                }
+
+                @Override
+                public void caughtUp() {
+                    heard.add("caught up");
+                }
+            });
+            sink.line("out", "newer");
+            said.countDown();
+            await().atMost(LONG).until(() -> heard.size() >= 3);
+        }
+        assertEquals(List.of("recent", "caught up", "newer"), heard);
     }
 
     @Test

@@ -35,8 +35,10 @@ import org.awaitility.Awaitility;
 /** A cluster of one node in memory that runs processes, with an HTTP server. */
 public final class ProcessNode implements AutoCloseable, ProcessService {
     private final SingleNode node = SingleNode.start();
-    private final Kinds kinds =
-            InstalledKinds.with(List.of(InstalledKinds.of(new Crashing()), InstalledKinds.of(new Remembering())));
+    private final Kinds kinds = InstalledKinds.with(List.of(
+            InstalledKinds.of(new Crashing()),
+            InstalledKinds.of(new Printing()),
+            InstalledKinds.of(new Remembering())));
     private final ProcessAgent agent;
     private final Placer placer;
     private final Supervisor host;
@@ -151,6 +153,29 @@ public final class ProcessNode implements AutoCloseable, ProcessService {
             return () -> {
                 instance.say("about to crash");
                 throw new IllegalStateException("crashed on purpose");
+            };
+        }
+    }
+
+    /** A process that prints lines until it is stopped. */
+    private static final class Printing implements ProcessFactory {
+        @Override
+        public String kind() {
+            return "printing";
+        }
+
+        @Override
+        public List<Kind.Fault> faults(String argumentsJson) {
+            return List.of();
+        }
+
+        @Override
+        public Work create(Instance instance) {
+            return () -> {
+                while (!instance.isStopping()) {
+                    instance.say("another line");
+                    instance.pause(Duration.ofNanos(100_000));
+                }
             };
         }
     }

@@ -140,7 +140,10 @@ public final class ProcessLogs implements Resource {
 
         @Override
         public void line(LogLine line) {
-            unread.add(line);
+            // A newer line can arrive before the response has ended, and would exceed the requested number of lines.
+            if (follow || caughtUp.getCount() > 0) {
+                unread.add(line);
+            }
         }
 
         @Override

@@ -276,6 +276,25 @@ final class ProcessResourceTest {
     }
 
     @Test
+    void outputThatIsNotFollowedHasNoMoreLinesThanRequested() {
+        HttpReply started = server.post("/v1/singletons?timeout=30s", "{\"name\":\"busy\",\"kind\":\"printing\"}");
+        assertEquals(201, started.status(), started::toString);
+        try {
+            try (SseClient followed = SseClient.open(server, "/v1/processes/busy/logs")) {
+                followed.next();
+            }
+            for (int request = 0; request < 100; request++) {
+                try (SseClient logs = SseClient.open(server, "/v1/processes/busy/logs?lines=1&follow=false")) {
+                    assertTrue(logs.next().data().has("text"));
+                    assertEquals("end", logs.next().name());
+                }
+            }
+        } finally {
+            server.delete("/v1/processes/busy");
+        }
+    }
+
+    @Test
     void whatFollowsTheRestartLimitIsPartOfTheSpecificationUnlessItIsTheDefault() {
         String body = "{\"kind\":\"heartbeat\",\"arguments\":{\"key\":\"limit\"},\"restart_intensity\":{%s}}";
         String path = "/v1/processes/limit";
