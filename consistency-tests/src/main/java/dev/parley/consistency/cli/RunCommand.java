@@ -158,7 +158,7 @@ final class RunCommand implements Callable<Integer> {
     }
 
     /** Adapts the defaults to the faults, and keeps each value that the user has given. */
-    private Load load() {
+    Load load() {
         Load adapted = new Load(clients, rate).adaptedTo(workload, faults);
         ParseResult given = spec.commandLine().getParseResult();
         return new Load(

@@ -104,6 +104,9 @@ final class SuiteCommand implements Callable<Integer> {
         if (jobs < 1) {
             throw Usage.error(spec, "--jobs must be at least 1");
         }
+        // Beside a correct name, a mistyped one would leave runs out of a suite that then counts as valid.
+        Usage.known(spec, "workload", workloads, Workloads.all().keySet());
+        Usage.known(spec, "group", groups, SuiteRun.groups(Workloads.all().keySet()));
         runner.checkApis(spec, api.chosen());
         HostCheck host = Usage.check(spec, () -> runner.prepare(List.of(), out));
         List<SuiteRun> all = all();

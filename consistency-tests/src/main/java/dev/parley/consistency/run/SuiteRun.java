@@ -251,6 +251,14 @@ public record SuiteRun(String group, String workload, List<String> faults, List<
         return runs;
     }
 
+    /** The groups of the quick suite and of the full suite. */
+    public static List<String> groups(Collection<String> workloads) {
+        return Stream.concat(quick(workloads).stream(), full(workloads).stream())
+                .map(SuiteRun::group)
+                .distinct()
+                .toList();
+    }
+
     /** Those runs whose workload can be done by these APIs, and only by these. */
     public static List<SuiteRun> by(List<Api> apis, List<SuiteRun> runs) {
         return runs.stream()

@@ -3,6 +3,7 @@ package dev.parley.consistency.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.consistency.run.Load;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -135,6 +136,27 @@ class CheckCommandTest {
         assertTrue(err.toString().contains("--nemesis cannot be combined with --endpoints"), err.toString());
         assertEquals(64, run("suite"));
         assertEquals(64, run("convict", "--variant", "nonsense"));
+    }
+
+    @Test
+    void aSuiteRefusesAMistypedNameBesideACorrectOne() {
+        assertEquals(64, run("suite", "--quick", "--runner", "process", "--workload", "set,lokc"));
+        assertTrue(err.toString().contains("unknown workload lokc; known: "), err.toString());
+        assertEquals(64, run("suite", "--full", "--runner", "process", "--group", "process,netwrok"));
+        assertTrue(err.toString().contains("unknown group netwrok; known: quick, "), err.toString());
+    }
+
+    @Test
+    void givenClientsAndAGivenRateWinOverTheDenseLoad() {
+        assertEquals(Load.DENSE, loadOfShortPauses(""));
+        assertEquals(new Load(10, Load.DENSE.rate()), loadOfShortPauses("--clients 10"));
+        assertEquals(new Load(Load.DENSE.clients(), 7), loadOfShortPauses("--rate 7"));
+    }
+
+    private static Load loadOfShortPauses(String options) {
+        CommandLine line = Main.commandLine();
+        line.parseArgs(("run --workload list-append --nemesis short-pauses " + options).split(" "));
+        return line.getSubcommands().get("run").<RunCommand>getCommand().load();
     }
 
     @Test
