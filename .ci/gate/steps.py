@@ -24,7 +24,8 @@ SHIFTS = {
     2: ("tests", "browser", "chart"),
     3: ("tests", "clients", "company", "kubernetes"),
     4: ("tests", "apps", "libraries"),
-    5: ("tests", "compose", "kubelet"),
+    5: ("tests", "compose"),
+    6: ("tests", "kubelet"),
 }
 
 
