@@ -133,7 +133,9 @@ final class MergeScheduler {
         List<Table> tables = state.layers().tables();
         long bytes =
                 tables.stream().mapToLong(table -> table.info().totalBytes()).sum();
+        // A scrub reads the manifest, so the damage may be in the table of a flush that has not been collected yet.
         if (merging.isPresent()
+                || catalog.manifest().tables().size() > tables.size()
                 || reclaimer.others(tables).size() < tables.size()
                 || disk.freeBytes() - bytes < config.reserveBytes()) {
             return false;

@@ -244,7 +244,8 @@ public final class TableStore implements StateStore {
     /**
      * Keeps all present tables out of merges, so that the owner can write their contents again, and then drop them.
      *
-     * @return false, without any effect, while a merge is running or the disk has no room for a second copy
+     * @return false, without any effect, while a merge is running, a flushed table waits for the next {@link #maintain}, or the disk has
+     *     no room for a second copy
      */
     public boolean isolateTables() {
         return inUse.isolateTables();

@@ -148,6 +148,18 @@ final class MergeFailureTest {
     }
 
     @Test
+    void aTableThatWasJustFlushedIsIsolatedAndDroppedToo() {
+        flush(1);
+        assertEquals(1, tables(), "a scrub can already find damage in this table");
+        assertFalse(store.isolateTables());
+
+        maintain();
+        assertTrue(store.isolateTables());
+        store.dropIsolatedTables();
+        assertEquals(0, tables());
+    }
+
+    @Test
     void tablesAreNotIsolatedForACopyThatWouldFillTheDisk() {
         write(1, 1);
         disk.free(TableConfig.DEFAULT.reserveBytes() + 1_000);
