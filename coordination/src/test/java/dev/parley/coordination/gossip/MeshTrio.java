@@ -112,6 +112,11 @@ public final class MeshTrio implements AutoCloseable {
                         .toList()));
     }
 
+    /** Makes all nodes members again. */
+    public void readmit() {
+        meshes.values().forEach(mesh -> mesh.members(MEMBERS));
+    }
+
     @Override
     public void close() {
         List.copyOf(meshes.keySet()).forEach(this::kill);

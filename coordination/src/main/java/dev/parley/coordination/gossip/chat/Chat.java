@@ -197,6 +197,9 @@ public final class Chat implements AutoCloseable {
         /** The message was not accepted because the node cannot write its chat history until it restarts. */
         record Broken() implements Result {}
 
+        /** The message was not accepted because the peers do not treat this node as a member yet. A retry may succeed. */
+        record NotJoined() implements Result {}
+
         /** The message was not accepted because it would create another room. A retry will not help. */
         record TooManyRooms(Shortage shortage) implements Result {}
 
@@ -223,7 +226,9 @@ public final class Chat implements AutoCloseable {
             Origin origin,
             Supplier<Claimant> creator) {
         long startNanos = nanos.getAsLong();
-        links.awaitClock(timeout.dividedBy(2));
+        if (!links.awaitClock(timeout.dividedBy(2))) {
+            return new Result.NotJoined();
+        }
         Duration remaining = timeout.minusNanos(nanos.getAsLong() - startNanos);
         if (rooms.find(room).isEmpty()) {
             Claimant claimant = creator.get();

@@ -152,19 +152,40 @@ final class ChatReplication implements PeerService {
     // -- a message of this node -----------------------------------------------------------------------------------
 
     /**
-     * Lets a node with an empty disk hear a peer's clock before it stamps its first message. A stamp from a wall clock that is behind could
-     * lie in the part of a room that has been dropped.
+     * Lets a node hear a peer's clock before it stamps its first message. Otherwise the stamp could lie in the part of a room that has
+     * settled or has been dropped: the wall clock of an empty node may be behind, and the peers do not wait for a removed member.
+     *
+     * @return false if the peers respond but send nothing, which is how they treat a node that is no member
      */
-    void awaitClock(Duration timeout) {
-        if (clock.isSet() || cluster.knowsMembers() && mesh.peers().isEmpty()) {
-            return;
+    boolean awaitClock(Duration timeout) {
+        if (firstDigest.getCount() == 0
+                || clock.isSet() && mesh.reachable().isEmpty()
+                || cluster.knowsMembers() && mesh.peers().isEmpty()) {
+            return true;
         }
+        // A node that joins during the wait has not given its peers enough time to connect.
+        boolean hadJoined = cluster.hasJoined();
+        if (awaitFirstDigest(timeout)) {
+            return true;
+        }
+        if (hadJoined) {
+            // The peers cannot connect to this member, but they settle nothing beyond its clock.
+            firstDigest.countDown();
+        } else if (!mesh.reachable().isEmpty()) {
+            return false;
+        }
+        if (!clock.isSet()) {
+            LOG.info("no peer has reported its chat clock, so this node's stamps start at its wall clock");
+        }
+        return true;
+    }
+
+    private boolean awaitFirstDigest(Duration timeout) {
         try {
-            if (!firstDigest.await(Math.min(timeout.toNanos(), FIRST_DIGEST_TIMEOUT.toNanos()), TimeUnit.NANOSECONDS)) {
-                LOG.info("no peer has reported its chat clock, so this node's stamps start at its wall clock");
-            }
+            return firstDigest.await(Math.min(timeout.toNanos(), FIRST_DIGEST_TIMEOUT.toNanos()), TimeUnit.NANOSECONDS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
+            return false;
         }
     }
 

@@ -1,12 +1,17 @@
 package dev.parley.coordination.gossip.chat;
 
-/** What the chat needs to know from the log. The chat also runs without the log, so both answers may be false at first. */
+/** What the chat needs to know from the log. The chat also runs without the log, so all answers may be false at first. */
 public interface ClusterKnowledge {
 
     /** For a mesh that is given its members directly, all of which run this version. */
     ClusterKnowledge STATIC = new ClusterKnowledge() {
         @Override
         public boolean knowsMembers() {
+            return true;
+        }
+
+        @Override
+        public boolean hasJoined() {
             return true;
         }
 
@@ -18,6 +23,9 @@ public interface ClusterKnowledge {
 
     /** Until this is true, a mesh without peers does not mean that the node is alone. */
     boolean knowsMembers();
+
+    /** Whether the log shows that this node is a member now. */
+    boolean hasJoined();
 
     /** Whether the cluster has reached {@code EntryCodec.LEVEL_OF_LASTING_CHAT}. */
     boolean hasLastingFormats();

@@ -81,6 +81,11 @@ class ChatTest {
             }
 
             @Override
+            public boolean hasJoined() {
+                return isLogReadable;
+            }
+
+            @Override
             public boolean hasLastingFormats() {
                 return !isLevelHeld;
             }
@@ -284,6 +289,51 @@ class ChatTest {
         isLogReadable = false;
 
         assertInstanceOf(Chat.Result.Unknown.class, post("n1", "x", Chat.Acks.MAJORITY, Duration.ofMillis(500)));
+    }
+
+    @Test
+    void aRemovedNodeStampsNothingUntilItHasHeardThePeersClock() {
+        posted("n3", "sets the clock");
+        awaitSameEverywhere();
+        kill("n3");
+        trio.remove("n3");
+        isLogReadable = false;
+        Mesh removed = trio.start("n3", this::open);
+        await().until(() -> removed.reachable().size() == 2);
+        for (int i = 0; i < 20; i++) {
+            posted("n1", "without n3 " + i);
+        }
+
+        assertInstanceOf(Chat.Result.NotJoined.class, post("n3", "stale", Chat.Acks.LOCAL, Duration.ofMillis(200)));
+
+        trio.readmit();
+        posted("n3", "as a member");
+        awaitSameEverywhere();
+        assertEquals("as a member", history("n1").getLast().text());
+    }
+
+    @Test
+    void aMemberThatItsPeersCannotReachTakesMessagesOnceItHasJoined() {
+        posted("n3", "sets the clock");
+        kill("n3");
+        trio.startWithClosedPort("n3", this::open);
+
+        assertInstanceOf(Chat.Result.Posted.class, post("n3", "one way", Chat.Acks.ONE_PEER, Duration.ofSeconds(2)));
+        await().until(() -> history("n1").size() == 2);
+    }
+
+    @Test
+    void aRestartedNodeTakesMessagesWithoutTheLogWhetherItsPeersRespondOrNot() {
+        posted("n3", "sets the clock");
+        isLogReadable = false;
+        kill("n3");
+        trio.start("n3", this::open);
+        trio.awaitWhole();
+        posted("n3", "with peers");
+        NODES.forEach(this::kill);
+        trio.start("n3", this::open);
+
+        assertEquals(1, posted("n3", "alone"));
     }
 
     @Test

@@ -83,6 +83,11 @@ final class MemberWatch implements ClusterKnowledge, AutoCloseable {
     }
 
     @Override
+    public boolean hasJoined() {
+        return replica.status().ready();
+    }
+
+    @Override
     public boolean hasLastingFormats() {
         if (!hasLastingFormats) {
             refreshEarly();

@@ -159,6 +159,10 @@ public final class ChatResource implements Resource {
                 throw Problem.of(
                         ProblemType.BROKEN,
                         "This node cannot write its chat history, and has not stored the message. Send the message to another node.");
+            case Chat.Result.NotJoined() ->
+                throw Problem.of(
+                        ProblemType.NOT_READY,
+                        "This node has not joined its cluster yet, and has not stored the message. Send the message to another node.");
             case Chat.Result.Unknown unknown ->
                 throw Problem.of(
                         ProblemType.UNKNOWN_OUTCOME,

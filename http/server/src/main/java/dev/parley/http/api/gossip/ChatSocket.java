@@ -288,6 +288,8 @@ final class ChatSocket implements WebSocketHandler {
             case Chat.Result.Refused(String why) -> throw new WebSocketClosing(WebSocketClosing.OVERLOADED, why);
             case Chat.Result.Broken() ->
                 throw new WebSocketClosing(WebSocketClosing.OVERLOADED, "this node cannot write its chat history");
+            case Chat.Result.NotJoined() ->
+                throw new WebSocketClosing(WebSocketClosing.OVERLOADED, "this node has not joined its cluster yet");
             case Chat.Result.Unknown unknown ->
                 error(
                         Problem.of(

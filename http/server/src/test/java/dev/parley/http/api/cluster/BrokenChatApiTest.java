@@ -22,6 +22,11 @@ final class BrokenChatApiTest implements ClusterKnowledge {
         return true;
     }
 
+    @Override
+    public boolean hasJoined() {
+        return true;
+    }
+
     /** The writer asks this once a second, so the exception stands for a failed write. */
     @Override
     public boolean hasLastingFormats() {

@@ -22,6 +22,11 @@ final class ChatCopyApiTest implements ClusterKnowledge {
     }
 
     @Override
+    public boolean hasJoined() {
+        return true;
+    }
+
+    @Override
     public boolean hasLastingFormats() {
         return true;
     }
