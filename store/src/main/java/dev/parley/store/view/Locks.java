@@ -60,7 +60,7 @@ public final class Locks {
     public static void visit(MapView view, LockName.Kind kind, String after, Visitor visitor) {
         Bytes prefix = SystemKeys.locks(kind);
         view.cells(prefix, (cell, content) -> {
-            String name = cell.toString().substring(prefix.size());
+            String name = cell.utf8().substring(prefix.size());
             return name.compareTo(after) <= 0 || visitor.visit(new LockName(kind, name), decode(content));
         });
     }

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class LockHandlerTest {
@@ -171,5 +172,18 @@ final class LockHandlerTest {
             return page.size() < 2;
         });
         assertEquals(List.of("b", "c"), page);
+    }
+
+    @Test
+    void aListingHasNamesOfEveryLength() {
+        List<LockName> names = IntStream.rangeClosed(1, 128)
+                .mapToObj(length -> new LockName(LockName.Kind.LOCK, "n".repeat(length)))
+                .toList();
+        names.forEach(this::hold);
+        List<LockName> listed = new ArrayList<>();
+
+        Locks.visit(script.map, LockName.Kind.LOCK, "", (name, lock) -> listed.add(name));
+
+        assertEquals(names, listed);
     }
 }
