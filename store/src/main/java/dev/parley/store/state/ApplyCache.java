@@ -1,6 +1,7 @@
 package dev.parley.store.state;
 
 import dev.parley.store.access.Rights;
+import dev.parley.store.data.Bytes;
 import dev.parley.store.data.MapView;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.ShareAccounts;
@@ -12,8 +13,8 @@ import java.util.Optional;
 
 /**
  * Keeps what nearly every batch needs, so that it is not decoded from the tables again: the mode of access control, the users' permissions,
- * the guards, the quotas and the accounts of shares. The cache changes no outcome. Each change of a user, a role or the mode makes a new
- * {@link Access.State}, at which the users are forgotten. For the states of one log, on one thread.
+ * the guards, the quotas, the accounts of shares and the last evicted report. The cache changes no outcome. Each change of a user, a role or
+ * the mode makes a new {@link Access.State}, at which the users are forgotten. For the states of one log, on one thread.
  */
 public final class ApplyCache {
     private final Map<String, Rights> byUser = new HashMap<>();
@@ -24,6 +25,7 @@ public final class ApplyCache {
     private Optional<GuardIndex> lastGuards = Optional.empty();
     private Optional<QuotaIndex> lastQuotas = Optional.empty();
     private Map<ShareQueue.Kind, ShareAccounts> lastShares = new EnumMap<>(ShareQueue.Kind.class);
+    private Optional<Bytes> lastEvictedReport = Optional.empty();
     private long lastIndex;
     private long lastRevision;
 
@@ -35,6 +37,11 @@ public final class ApplyCache {
     /** As {@link #stateAt}. */
     Optional<GuardIndex> guardsAt(long revision) {
         return revision == lastRevision ? lastGuards : Optional.empty();
+    }
+
+    /** As {@link #stateAt}. */
+    Optional<Bytes> evictedReportAt(long revision) {
+        return revision == lastRevision ? lastEvictedReport : Optional.empty();
     }
 
     /** Empty unless the last batch was the preceding log entry, because the count of a new quota advances without a revision. */
@@ -62,7 +69,9 @@ public final class ApplyCache {
             Optional<Access.State> state,
             Optional<GuardIndex> guards,
             Optional<QuotaIndex> quotas,
-            Map<ShareQueue.Kind, ShareAccounts> shares) {
+            Map<ShareQueue.Kind, ShareAccounts> shares,
+            Optional<Bytes> evictedReport) {
+        lastEvictedReport = evictedReport;
         lastIndex = index;
         lastRevision = revision;
         lastState = state;

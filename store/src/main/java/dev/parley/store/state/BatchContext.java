@@ -49,6 +49,7 @@ final class BatchContext {
     private Optional<QuotaBook> quotas;
     private final Map<ShareQueue.Kind, ShareAccounts> shares;
     private Optional<HookBacklogs> hookBacklogs = Optional.empty();
+    private Optional<Bytes> evictedReport;
     private final ApplyCache cache;
     private Optional<Boolean> mayHaveOldAnswers = Optional.empty();
     private String user = "";
@@ -63,6 +64,7 @@ final class BatchContext {
         this.revision = ClusterState.revision(map);
         this.access = cache.stateAt(revision);
         this.guards = cache.guardsAt(revision);
+        this.evictedReport = cache.evictedReportAt(revision);
         this.map = new HashingStateMap(map, revision);
         this.quotas = cache.quotasBefore(index).map(known -> new QuotaBook(this.map, known));
         this.shares = cache.takeSharesBefore(index);
@@ -193,6 +195,15 @@ final class BatchContext {
     /** See {@link Access#creationOfUser}. */
     long creationOfUser(String name) {
         return cache.creationOfUser(name, map, access());
+    }
+
+    /** The cell of the last report without a holder that was evicted, if this node remembers it. No report's cell precedes that one. */
+    Optional<Bytes> evictedReport() {
+        return evictedReport;
+    }
+
+    void reportEvicted(Bytes cell) {
+        evictedReport = Optional.of(cell);
     }
 
     void accessChanged() {
@@ -355,7 +366,7 @@ final class BatchContext {
         shares.values().forEach(accounts -> accounts.writeTo(map));
         SystemKeys.putNumber(map, SystemKeys.REVISION, revision);
         map.end();
-        cache.keep(index, revision, access, guards, quotas.map(QuotaBook::index), shares);
+        cache.keep(index, revision, access, guards, quotas.map(QuotaBook::index), shares, evictedReport);
     }
 
     /** Whether the stages of roll-outs need fresh evidence. */

@@ -136,11 +136,14 @@ final class ConfigAckHandler {
 
     private static Key evictWithoutHolder(BatchContext run) {
         List<Bytes> oldest = new ArrayList<>(1);
-        run.map().cells(SystemKeys.CONFIG_ACKS, (name, content) -> {
+        // A scan from the beginning would pass the tombstones of all reports that were evicted before.
+        Bytes after = run.evictedReport().orElse(SystemKeys.CONFIG_ACKS);
+        run.map().cellsAfter(SystemKeys.CONFIG_ACKS, after, (name, content) -> {
             oldest.add(name);
             return false;
         });
         run.map().removeCell(oldest.getFirst());
+        run.reportEvicted(oldest.getFirst());
         return SystemKeys.keyOfConfigAck(oldest.getFirst());
     }
 

@@ -9,6 +9,7 @@ import dev.parley.store.command.ConfigCommand;
 import dev.parley.store.command.ConfigScope;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.LeaderCommand;
+import dev.parley.store.command.LogEntry;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.Bytes;
@@ -20,10 +21,12 @@ import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.RecordTail;
 import dev.parley.store.data.RevisionRecord;
+import dev.parley.store.data.StateMap;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.ConfigAck;
 import dev.parley.store.view.LimitCheck;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -153,6 +156,33 @@ final class ConfigAckHandlerTest {
 
         assertFalse(clients().contains("billing-1"));
         assertEquals(Set.of(1), acks().stream().map(RecordTail::level).collect(Collectors.toSet()));
+    }
+
+    @Test
+    void anEvictionSeeksPastTheEarlierOnesAndStillFindsTheOldestAfterBatchesThatItHasNotSeen() {
+        IntStream.range(0, 6).forEach(i -> reported("old-" + i, 0));
+        SystemKeys.putNumber(script.map, SystemKeys.CONFIG_ACK_COUNT, Limits.CONFIG_ACKS_MAX);
+        List<Bytes> cells = new ArrayList<>();
+        script.map.cells(SystemKeys.CONFIG_ACKS, (name, content) -> cells.add(name));
+        List<Bytes> seeks = new ArrayList<>();
+        var observed = (StateMap) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {StateMap.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("cellsAfter")) {
+                        seeks.add((Bytes) arguments[1]);
+                    }
+                    return method.invoke(script.map, arguments);
+                });
+
+        for (int i = 0; i < 3; i++) {
+            var report = Submission.of(new ConfigCommand.ReportConfig("new-" + i, APP, 0, true, ""));
+            script.applyTo(
+                    observed, new LogEntry.Batch(script.writer, ++script.batches, script.clockMillis, List.of(report)));
+        }
+        script.elsewhere(() -> reported("new-3", 0));
+        reported("new-4", 0);
+
+        assertEquals(List.of(SystemKeys.CONFIG_ACKS, cells.get(0), cells.get(1)), seeks);
+        assertEquals(Set.of("old-5", "new-0", "new-1", "new-2", "new-3", "new-4"), clients());
     }
 
     @Test
