@@ -2,6 +2,7 @@
 
 The fleet shares the processors with the nodes, so it is one epoll loop over plain sockets that parses no more of a response than it needs.
 """
+import collections
 import concurrent.futures
 import contextlib
 import http.client
@@ -21,7 +22,9 @@ from typing import Any
 
 ETAG = re.compile(rb'\r\nETag: ([^\r]*)')
 LENGTH = re.compile(rb'\r\nContent-Length: (\d+)')
+UNAVAILABLE = b'HTTP/1.1 503'
 CONNECTING_MAX = 64
+RETRY_SECONDS = 1
 TIMEOUT_SECONDS = 120
 
 
@@ -76,7 +79,7 @@ class Instance:
     Like Parley's own clients, it sends a new verdict without waiting, so that the response confirms the delivery.
     """
 
-    __slots__ = ('connection', 'has_values', 'poll', 'received', 'report', 'target')
+    __slots__ = ('connection', 'has_values', 'poll', 'received', 'report', 'request', 'target')
 
     def __init__(self, port: int, name: str, application: str, profile: str, wait_seconds: int) -> None:
         head = (f'GET /v1/config-apps/{application}?as=layers&secrets=open&profiles={profile}&client={name} HTTP/1.1\r\n'
@@ -85,10 +88,11 @@ class Instance:
         self.poll = f'{head}Parley-Verdict: healthy\r\nPrefer: wait={wait_seconds}\r\nIf-None-Match: %s\r\n\r\n'.encode()
         self.report = f'{head}Parley-Verdict: healthy\r\nIf-None-Match: %s\r\n\r\n'.encode()
         self.connection = socket.create_connection(('127.0.0.1', port))
-        self.connection.sendall(f'{head}Parley-Verdict: trying\r\n\r\n'.encode())
+        self.request = f'{head}Parley-Verdict: trying\r\n\r\n'.encode()
+        self.connection.sendall(self.request)
 
     def read(self) -> bytes | None:
-        """Once a response is complete, sends the next poll and returns the response."""
+        """Once a response is complete, sends the next poll unless the node has refused this one, and returns the response."""
         data = self.connection.recv(1 << 16)
         if not data:
             sys.exit('a node closed the connection of an instance')
@@ -100,11 +104,14 @@ class Instance:
             length = LENGTH.search(data, 0, body)
             if not (len(data) >= body + int(length[1]) if length else data.endswith(b'\r\n0\r\n\r\n')):
                 return None
+        self.received = b''
+        if data.startswith(UNAVAILABLE):
+            return data
         etag = ETAG.search(data, 0, body)
         if not etag or data.find(b'\r\nParley-Stable: ', 0, body) < 0:
             sys.exit(f'an instance got an unexpected response: {data[:2000]!r}')
-        self.received = b''
-        self.connection.sendall((self.poll if data.startswith(b'HTTP/1.1 304') else self.report) % etag[1])
+        self.request = (self.poll if data.startswith(b'HTTP/1.1 304') else self.report) % etag[1]
+        self.connection.sendall(self.request)
         return data
 
 
@@ -116,7 +123,8 @@ class Fleet:
         self.instances: dict[int, Instance] = {}
         self.epoll = select.epoll()
         self.caller = concurrent.futures.ThreadPoolExecutor(1)
-        self.started = self.responses = 0
+        self.started = self.responses = self.refusals = 0
+        self.retries: collections.deque[tuple[float, Instance]] = collections.deque()
         self.on_values: Callable[[Instance, bytes], None] = lambda instance, response: None
 
     def add(self, application: str, profile: str, node: int = 0) -> None:
@@ -130,6 +138,9 @@ class Fleet:
         while not condition():
             if time.monotonic() > deadline:
                 sys.exit(f'waited {seconds} s for {what}')
+            while self.retries and self.retries[0][0] <= time.monotonic():
+                refused = self.retries.popleft()[1]
+                refused.connection.sendall(refused.request)
             events = self.epoll.poll(0.02)
             for descriptor, _ in events:
                 self.serve(self.instances[descriptor])
@@ -141,7 +152,10 @@ class Fleet:
         if response is None:
             return
         self.responses += 1
-        if response.startswith(b'HTTP/1.1 200'):
+        if response.startswith(UNAVAILABLE):
+            self.refusals += 1
+            self.retries.append((time.monotonic() + RETRY_SECONDS, instance))
+        elif response.startswith(b'HTTP/1.1 200'):
             self.started += not instance.has_values
             instance.has_values = True
             self.on_values(instance, response)
