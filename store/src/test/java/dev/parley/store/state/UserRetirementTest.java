@@ -315,7 +315,7 @@ final class UserRetirementTest {
         script.run(new LeaderCommand.RaiseFormatLevel(epoch, EntryCodec.LEVEL_OF_WORKERS));
         admin(role("writers", "write lock *"));
         var lease = new Command.LeaseChoice.Own(Duration.ofMinutes(1));
-        var locks = List.of(new LockName(LockName.Kind.LOCK, "a"), new LockName(LockName.Kind.LOCK, "b"));
+        var locks = List.of(new LockName(LockName.Kind.LOCK, "a"), new LockName(LockName.Kind.LOCK, "b".repeat(128)));
         for (LockName lock : locks) {
             var acquire = new LockCommand.Acquire(lock, "owner", lease, 1, 1, Bytes.EMPTY, true);
             as("lea", acquire);
