@@ -153,6 +153,8 @@ class Fleet:
             return
         self.responses += 1
         if response.startswith(UNAVAILABLE):
+            if not self.refusals:
+                print('a node refused a poll with 503, so the figures include retries', file=sys.stderr)
             self.refusals += 1
             self.retries.append((time.monotonic() + RETRY_SECONDS, instance))
         elif response.startswith(b'HTTP/1.1 200'):
@@ -179,7 +181,7 @@ class Fleet:
         revision = None
         for _ in range(TIMEOUT_SECONDS // 2):
             previous, revision = revision, self.call('GET /v1/status')['revision']
-            if revision == previous:
+            if revision == previous and not self.retries:
                 return
             self.sleep(2)
         sys.exit('the idle fleet keeps causing writes')
