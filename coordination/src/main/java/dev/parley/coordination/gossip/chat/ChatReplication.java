@@ -169,7 +169,7 @@ final class ChatReplication implements PeerService {
             return true;
         }
         if (hadJoined) {
-            // The peers cannot connect to this member, but they settle nothing beyond its clock.
+            // No digest will come, and none is needed: the peers wait for every member before they settle a room.
             firstDigest.countDown();
         } else if (!mesh.reachable().isEmpty()) {
             return false;
