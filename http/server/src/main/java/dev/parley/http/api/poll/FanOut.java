@@ -1,70 +1,95 @@
 package dev.parley.http.api.poll;
 
-import com.google.common.util.concurrent.Uninterruptibles;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Lets a change reach a large fleet before the node takes in that fleet's next polls. Those polls cost as much as the responses, and would
- * otherwise double the time until the last client has the change. Thread-safe.
+ * Lets the polls of a large fleet run in slices, in the order of their arrival. Virtual threads are never preempted, so thousands of runnable
+ * polls would delay every other request, and the links between the nodes, for seconds. Thread-safe.
+ *
+ * <p>A slice ends when all of its polls have begun to run, so a poll that blocks holds up no other poll.
  */
 final class FanOut {
-    /** Fewer responses than this are sent within milliseconds anyway. */
-    private static final int RESPONSES_MIN = 500;
+    /** The work of a few dozen milliseconds. */
+    static final int SLICE = 128;
 
-    private static final long HOLD_SECONDS_MAX = 2;
+    /** A poll that waits for its slice. */
+    private interface Waiter {
+        /** Must not block. The poll's thread runs {@code begun} as soon as it has a processor. */
+        void release(Runnable begun);
+    }
 
-    private final Executor holdTimer;
-    private int pending;
-    private volatile boolean isLarge;
-    private CountDownLatch hold = new CountDownLatch(0);
+    private final Executor threads;
+    private final Executor afterOthers;
+    private final Queue<Waiter> waiters = new ArrayDeque<>();
+    private boolean isBusy;
+    private volatile boolean hasBacklog;
 
     FanOut() {
-        this(CompletableFuture.delayedExecutor(HOLD_SECONDS_MAX, TimeUnit.SECONDS, Runnable::run));
+        this(
+                task -> Thread.ofVirtual().name("parley-long-poll").start(task),
+                CompletableFuture.delayedExecutor(0, TimeUnit.MILLISECONDS, Runnable::run));
     }
 
-    /** @param holdTimer runs a task when the longest hold is over */
-    FanOut(Executor holdTimer) {
-        this.holdTimer = holdTimer;
+    /** @param afterOthers begins the next slice on a platform thread, because a virtual thread's children would overtake other requests */
+    FanOut(Executor threads, Executor afterOthers) {
+        this.threads = threads;
+        this.afterOthers = afterOthers;
     }
 
-    /** A change has woken a poll. */
-    synchronized void begin() {
-        if (++pending == RESPONSES_MIN) {
-            isLarge = true;
-        }
-    }
-
-    /** That poll has been answered, or waits again. */
-    synchronized void end() {
-        if (--pending == 0) {
-            isLarge = false;
-            hold.countDown();
-        }
-    }
-
-    /** Waits while a large fleet gets its responses, but for two seconds at most. */
-    void awaitEnd() {
-        if (isLarge) {
-            Uninterruptibles.awaitUninterruptibly(currentHold());
-        }
+    /** Continues a poll whose wait has ended, on a new thread. Does not block. */
+    void resume(Runnable poll) {
+        add(begun -> threads.execute(() -> {
+            begun.run();
+            poll.run();
+        }));
     }
 
     /**
-     * The held polls share one timer. A waiter whose own timeout expired would search the latch's whole queue, so the timeouts of a fleet
-     * would take quadratic time, just when the node is already late.
+     * Waits behind the polls of a large fleet, if there are any. The fleet's next polls cost as much as its responses, and would otherwise
+     * double the time until the last client has a change.
      */
-    private CountDownLatch currentHold() {
-        CountDownLatch begun = new CountDownLatch(1);
-        synchronized (this) {
-            if (!isLarge || hold.getCount() > 0) {
-                return hold;
-            }
-            hold = begun;
+    void awaitBacklog() {
+        if (hasBacklog) {
+            var released = new CompletableFuture<Runnable>();
+            add(released::complete);
+            released.join().run();
         }
-        holdTimer.execute(begun::countDown);
-        return begun;
+    }
+
+    private void add(Waiter waiter) {
+        synchronized (this) {
+            waiters.add(waiter);
+            if (isBusy) {
+                hasBacklog |= waiters.size() > SLICE;
+                return;
+            }
+            isBusy = true;
+        }
+        releaseSlice();
+    }
+
+    private void releaseSlice() {
+        List<Waiter> slice = new ArrayList<>();
+        synchronized (this) {
+            while (slice.size() < SLICE && !waiters.isEmpty()) {
+                slice.add(waiters.remove());
+            }
+            isBusy = !slice.isEmpty();
+            hasBacklog &= !waiters.isEmpty();
+        }
+        var left = new AtomicInteger(slice.size());
+        Runnable begun = () -> {
+            if (left.decrementAndGet() == 0) {
+                afterOthers.execute(this::releaseSlice);
+            }
+        };
+        slice.forEach(waiter -> waiter.release(begun));
     }
 }

@@ -64,9 +64,9 @@ public final class LongPoll {
         return other == replica ? this : new LongPoll(other, nanos, stopping, sharedWaits, fanOut);
     }
 
-    /** Holds a new poll briefly while a change is going out to a large fleet. */
+    /** Holds a new poll while a change is going out to a large fleet. */
     public void yieldToResponses() {
-        fanOut.awaitEnd();
+        fanOut.awaitBacklog();
     }
 
     /**
@@ -197,22 +197,12 @@ public final class LongPoll {
 
         @Override
         public void resume(SharedWaits.Reason reason) {
-            boolean isWoken = reason == SharedWaits.Reason.GROUP_ENDED;
-            if (isWoken) {
-                fanOut.begin();
-            }
-            Thread.ofVirtual().name("parley-long-poll").start(() -> {
-                try {
-                    request.waits().add(nanos.getAsLong() - waitingSince);
-                    inTurns.execute(() -> {
-                        Turns.pause();
-                        proceed(() -> openAfter(reason));
-                    });
-                } finally {
-                    if (isWoken) {
-                        fanOut.end();
-                    }
-                }
+            fanOut.resume(() -> {
+                request.waits().add(nanos.getAsLong() - waitingSince);
+                inTurns.execute(() -> {
+                    Turns.pause();
+                    proceed(() -> openAfter(reason));
+                });
             });
         }
 

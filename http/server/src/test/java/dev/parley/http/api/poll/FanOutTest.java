@@ -3,68 +3,99 @@ package dev.parley.http.api.poll;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class FanOutTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final int FLEET = 1_000;
 
-    private final List<Runnable> timers = new CopyOnWriteArrayList<>();
-    private final FanOut fanOut = new FanOut(timers::add);
+    private final Queue<Runnable> runnable = new ConcurrentLinkedQueue<>();
+    private final Queue<Runnable> nextSlice = new ConcurrentLinkedQueue<>();
+    private final FanOut fanOut = new FanOut(runnable::add, nextSlice::add);
+    private final List<Integer> resumed = new ArrayList<>();
 
-    private List<Thread> holdPolls() {
-        List<Thread> polls = Stream.generate(() -> Thread.startVirtualThread(fanOut::awaitEnd))
-                .limit(100)
-                .toList();
-        await().until(() -> polls.stream().allMatch(poll -> poll.getState() == Thread.State.WAITING));
-        return polls;
+    private void wake(int polls) {
+        IntStream.range(0, polls).forEach(poll -> fanOut.resume(() -> resumed.add(poll)));
     }
 
-    private static void awaitRelease(List<Thread> polls) {
-        await().until(() -> polls.stream().noneMatch(Thread::isAlive));
-    }
-
-    @Test
-    void aSmallFanOutHoldsNoPoll() {
-        IntStream.range(0, 10).forEach(i -> fanOut.begin());
-
-        assertTimeoutPreemptively(PATIENCE, fanOut::awaitEnd);
+    private void runSlice() {
+        assertTrue(runnable.size() <= FanOut.SLICE, runnable.size() + " polls are runnable");
+        while (!runnable.isEmpty()) {
+            assertEquals(0, nextSlice.size(), "the next slice must wait for the last poll of this slice");
+            runnable.remove().run();
+        }
+        nextSlice.remove().run();
     }
 
     @Test
-    void aLargeFanOutHoldsPollsUntilItsLastResponse() {
-        IntStream.range(0, 1_000).forEach(i -> fanOut.begin());
-        IntStream.range(1, 1_000).forEach(i -> fanOut.end());
-        List<Thread> polls = holdPolls();
-
-        fanOut.end();
-
-        awaitRelease(polls);
-        assertTimeoutPreemptively(PATIENCE, fanOut::awaitEnd);
-    }
-
-    @Test
-    void theHeldPollsShareOneTimerAndLaterPollsGetTheNext() {
-        IntStream.range(0, 1_000).forEach(i -> fanOut.begin());
-
-        for (int hold = 1; hold <= 2; hold++) {
-            List<Thread> polls = holdPolls();
-            assertEquals(hold, timers.size());
-            timers.getLast().run();
-            awaitRelease(polls);
+    void aSinglePollRunsAtOnce() {
+        for (int change = 1; change <= 2; change++) {
+            wake(1);
+            assertEquals(1, runnable.size());
+            runSlice();
+            assertEquals(change, resumed.size());
         }
     }
 
     @Test
-    void theDefaultTimerEndsAHold() {
-        var stuck = new FanOut();
-        IntStream.range(0, 1_000).forEach(i -> stuck.begin());
+    void aFleetRunsInSlicesAndInOrder() {
+        wake(FLEET);
 
-        assertTimeoutPreemptively(PATIENCE, stuck::awaitEnd);
+        while (!runnable.isEmpty()) {
+            runSlice();
+        }
+
+        assertEquals(IntStream.range(0, FLEET).boxed().toList(), resumed);
+    }
+
+    @Test
+    void aSmallFanOutHoldsNoPoll() {
+        wake(10);
+
+        assertTimeoutPreemptively(PATIENCE, fanOut::awaitBacklog);
+    }
+
+    @Test
+    void aNewPollWaitsForTheEarlierResponsesButNotForLaterOnes() {
+        wake(FLEET);
+        Thread poll = Thread.startVirtualThread(fanOut::awaitBacklog);
+        await().until(() -> poll.getState() == Thread.State.WAITING);
+        wake(FLEET);
+
+        while (resumed.size() + runnable.size() < FLEET) {
+            assertEquals(Thread.State.WAITING, poll.getState());
+            runSlice();
+        }
+
+        await().until(() -> !poll.isAlive());
+        while (!runnable.isEmpty()) {
+            runSlice();
+        }
+        assertEquals(2 * FLEET, resumed.size());
+        assertTimeoutPreemptively(PATIENCE, fanOut::awaitBacklog);
+    }
+
+    @Test
+    void pollsThatBlockHoldUpNoOtherPoll() {
+        var onThreads = new FanOut();
+        var begun = new CountDownLatch(FLEET);
+
+        IntStream.range(0, FLEET)
+                .forEach(poll -> onThreads.resume(() -> {
+                    begun.countDown();
+                    Uninterruptibles.awaitUninterruptibly(begun, PATIENCE.multipliedBy(2));
+                }));
+
+        assertTrue(Uninterruptibles.awaitUninterruptibly(begun, PATIENCE));
     }
 }
