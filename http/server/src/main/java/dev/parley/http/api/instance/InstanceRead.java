@@ -100,12 +100,22 @@ public final class InstanceRead {
                         || (poll.isFirst() && node.confirmations().mayPickAtStart()))) {
             return false;
         }
+        // A program that starts or stops is waiting for the response, and a rejection is urgent.
+        if (poll.isFirst() || poll.isFinal()) {
+            record(poll, timeout, authorize);
+        } else {
+            node.reports().run(() -> record(poll, timeout, authorize));
+        }
+        return true;
+    }
+
+    private void record(InstancePoll poll, Duration timeout, Consumer<OpenRead> authorize) {
         InstanceReport report;
         List<RolloutCommand.NoteStart> starts;
         // The read is linearizable, or a node that is cut off would swallow the reports that the others wait for.
         try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), timeout).open(request.replica())) {
             if (!knowsTargets(read)) {
-                return true;
+                return;
             }
             authorize.accept(read);
             starts = poll.starts(read.view(), instance);
@@ -129,7 +139,6 @@ public final class InstanceRead {
         if (!hasLostReport) {
             known = poll.receipt();
         }
-        return true;
     }
 
     private String maskedReason(InstancePoll report, OpenRead read) {

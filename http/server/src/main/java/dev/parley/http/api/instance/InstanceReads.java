@@ -28,6 +28,7 @@ public final class InstanceReads {
     private final RolloutReaders readers;
     private final ReasonMask mask;
     private final LongSupplier nanos;
+    private final ReportThrottle reports = new ReportThrottle();
     private volatile Confirmations confirmations = Confirmations.NONE;
 
     public InstanceReads(
@@ -94,6 +95,10 @@ public final class InstanceReads {
 
     RolloutReaders readers() {
         return readers;
+    }
+
+    ReportThrottle reports() {
+        return reports;
     }
 
     Confirmations confirmations() {
