@@ -4,7 +4,7 @@
 
   <groupId>dev.parley</groupId>
   <artifactId>parley</artifactId>
-  <version>1.4.0</version>
+  <version>1.5.0</version>
   <packaging>pom</packaging>
   <name>Parley</name>
   <description>A replicated key-value and configuration store over HTTP that agrees through ZooKeeper</description>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.parley</groupId>
     <artifactId>parley</artifactId>
-    <version>1.4.0</version>
+    <version>1.5.0</version>
   </parent>
 
   <artifactId>parley-store</artifactId>
