@@ -121,11 +121,14 @@ final class SharedWaits {
             resume(reason);
         }
 
-        synchronized void resume(Reason reason) {
-            if (!hasResumed) {
+        void resume(Reason reason) {
+            synchronized (this) {
+                if (hasResumed) {
+                    return;
+                }
                 hasResumed = true;
-                poll.resume(reason);
             }
+            poll.resume(reason);
         }
     }
 
