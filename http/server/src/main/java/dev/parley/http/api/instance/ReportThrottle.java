@@ -54,7 +54,7 @@ final class ReportThrottle {
         }
         long earlier = admissions;
         if (!Uninterruptibles.awaitUninterruptibly(admitted, patience) && admissions - earlier > RUNNING_MAX) {
-            Uninterruptibles.awaitUninterruptibly(admitted, patience);
+            var unused = Uninterruptibles.awaitUninterruptibly(admitted, patience);
         }
         synchronized (this) {
             if (waiters.remove(admitted)) {

@@ -93,7 +93,7 @@ final class FanOutTest {
         IntStream.range(0, FLEET)
                 .forEach(poll -> onThreads.resume(() -> {
                     begun.countDown();
-                    Uninterruptibles.awaitUninterruptibly(begun, PATIENCE.multipliedBy(2));
+                    var unused = Uninterruptibles.awaitUninterruptibly(begun, PATIENCE.multipliedBy(2));
                 }));
 
         assertTrue(Uninterruptibles.awaitUninterruptibly(begun, PATIENCE));
