@@ -36,7 +36,7 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <curator.version>5.9.0</curator.version>
-    <error-prone.version>2.50.0</error-prone.version>
+    <error-prone.version>2.54.0</error-prone.version>
     <eclipse-collections.version>10.4.0</eclipse-collections.version>
     <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -51,19 +51,19 @@
     <kotlin.version>2.5.0</kotlin.version>
     <kubernetes-client.version>8.0.0</kubernetes-client.version>
     <logback.version>1.6.10</logback.version>
-    <lz4.version>1.16.0</lz4.version>
+    <lz4.version>1.17.1</lz4.version>
     <mapdb.version>3.1.0</mapdb.version>
     <metrics.version>4.2.40</metrics.version>
     <netty.version>4.1.142.Final</netty.version>
-    <nimbus.version>10.11.1</nimbus.version>
+    <nimbus.version>10.11.2</nimbus.version>
     <nullaway.version>0.14.4</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
-    <playwright.version>1.64.0</playwright.version>
+    <playwright.version>1.66.1</playwright.version>
     <protobuf.version>4.37.1</protobuf.version>
     <slf4j.version>2.0.20</slf4j.version>
     <!-- 2.5, which Jackson brings, damages a surrogate pair at the end of its buffer. -->
     <snakeyaml.version>2.7</snakeyaml.version>
-    <snappy.version>1.1.10.12</snappy.version>
+    <snappy.version>1.1.10.13</snappy.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <tomlj.version>2.2.0</tomlj.version>
     <!-- ConsoleFile names this version, too. -->
@@ -446,11 +446,11 @@
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
@@ -465,7 +465,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <!-- Surefire puts the number of the process here, and nothing among its system properties. -->
             <argLine>${test.jvm.arguments} ${test.jvm.arguments.more} -Dtest.process=${surefire.forkNumber}</argLine>
@@ -496,7 +496,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
           <configuration>
             <!-- With maven.test.skip, which the launcher sets, Maven still resolves the test jars of other modules, so they must exist. -->
             <skip>false</skip>
@@ -504,30 +504,30 @@
         </plugin>
         <plugin>
           <artifactId>maven-shade-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.6.2</version>
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
         <!-- Users do not have the parent POM, so the jar and the archive get a POM that stands alone. -->
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>flatten-maven-plugin</artifactId>
-          <version>1.7.3</version>
+          <version>1.10.2</version>
           <executions>
             <execution>
               <phase>prepare-package</phase>
@@ -541,17 +541,16 @@
             </execution>
           </executions>
         </plugin>
-        <!-- 4 and later need Maven 3.9. -->
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>3.10.3</version>
+          <version>5.1.14</version>
         </plugin>
         <!-- The formatter parses with the JDK that Maven runs on, which must be 21 or later. ./mvnw picks the newest that it finds. -->
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.0.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <includes>
@@ -560,6 +559,7 @@
                 <include>.mvn/build/*.java</include>
               </includes>
               <palantirJavaFormat>
+                <!-- Newer versions lay out switch expressions and lambdas differently, which would rewrite the older files. -->
                 <version>2.81.0</version>
               </palantirJavaFormat>
               <removeUnusedImports/>
@@ -572,7 +572,7 @@
     <plugins>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>know-the-tools</id>
@@ -582,7 +582,8 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.8.7,)</version>
+                  <version>[3.10,)</version>
+                  <message>Parley needs Maven 3.10 or newer. Run ./mvnw, which downloads that version.</message>
                 </requireMavenVersion>
                 <requireJavaVersion>
                   <version>[17,)</version>

@@ -31,7 +31,7 @@
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-okhttp</artifactId>
-      <version>1.76.0</version>
+      <version>1.84.0</version>
       <optional>true</optional>
       <exclusions>
         <!-- This is metadata for Kotlin's compiler. -->
@@ -198,7 +198,7 @@
         <plugins>
           <plugin>
             <artifactId>maven-dependency-plugin</artifactId>
-            <version>3.9.0</version>
+            <version>3.11.0</version>
             <executions>
               <execution>
                 <id>licences-of-libraries</id>

@@ -141,7 +141,7 @@
       <!-- The libraries' licence files have the same names, so each library gets a directory of its own in the shaded jar. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.9.0</version>
+        <version>3.11.0</version>
         <executions>
           <execution>
             <id>licences-of-libraries</id>
