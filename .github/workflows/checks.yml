@@ -38,6 +38,9 @@ jobs:
       - uses: actions/checkout@v5
       # Each script installs the oldest supported version of its language with micromamba.
       - uses: mamba-org/setup-micromamba@v2
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 26
       - run: http/client-${{ matrix.language }}/check
 
   # These are the README's commands.

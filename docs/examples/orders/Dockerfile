@@ -1,5 +1,5 @@
 # The orders service. Nothing in this image knows of Parley.
-ARG BASE=node:22-bookworm-slim
+ARG BASE=node:26-bookworm-slim
 FROM ${BASE}
 COPY server.js /app/
 USER 1000:1000

@@ -339,4 +339,4 @@ class Binding {
   }
 }
 
-module.exports = { Binding };
+exports.Binding = Binding;

@@ -77,4 +77,4 @@ async function replace(file, content) {
   }
 }
 
-module.exports = { Cache };
+exports.Cache = Cache;

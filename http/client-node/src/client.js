@@ -115,4 +115,6 @@ class Client {
   }
 }
 
-module.exports = { Client, ParleyError, fakeBinding };
+exports.Client = Client;
+exports.ParleyError = ParleyError;
+exports.fakeBinding = fakeBinding;

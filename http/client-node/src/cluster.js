@@ -183,4 +183,4 @@ function describe({ status, body }) {
   return { code, summary: [`${status} ${title}: ${detail}`, ...further].join(" "), missing, violations };
 }
 
-module.exports = { Cluster };
+exports.Cluster = Cluster;

@@ -74,4 +74,4 @@ class Config {
   }
 }
 
-module.exports = { Config };
+exports.Config = Config;

@@ -133,4 +133,5 @@ class InstanceList {
   }
 }
 
-module.exports = { InstanceList, registration };
+exports.InstanceList = InstanceList;
+exports.registration = registration;

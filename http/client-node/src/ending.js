@@ -107,4 +107,5 @@ function onExit(exitCode) {
   }
 }
 
-module.exports = { isStopRequested, subscribe };
+exports.isStopRequested = isStopRequested;
+exports.subscribe = subscribe;

@@ -30,4 +30,7 @@ const hasCode = (error, ...codes) => error instanceof ParleyError && codes.inclu
 /** @type {(error: unknown) => string} */
 const messageOf = (error) => (error instanceof Error ? error.message : String(error));
 
-module.exports = { ParleyError, aborted, hasCode, messageOf };
+exports.ParleyError = ParleyError;
+exports.aborted = aborted;
+exports.hasCode = hasCode;
+exports.messageOf = messageOf;

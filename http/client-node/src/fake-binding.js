@@ -54,4 +54,4 @@ function treeOf(/** @type {api.Values} */ values) {
   return paths.reduce((tree, path) => withValue(tree, path.split("/"), values[path]), {});
 }
 
-module.exports = { fakeBinding };
+exports.fakeBinding = fakeBinding;

@@ -38,4 +38,4 @@ function sendAtExit({ preferredEndpoints, lastCredentials }, message, timeout) {
   }
 }
 
-module.exports = { sendAtExit };
+exports.sendAtExit = sendAtExit;

@@ -167,4 +167,4 @@ class Instance {
   }
 }
 
-module.exports = { Instance };
+exports.Instance = Instance;

@@ -42,7 +42,11 @@ function stringify(/** @type {object} */ root) {
   return text.replace(new RegExp(`"${mark}(-?\\d+)"`, "g"), "$1");
 }
 
-/** @type {(value: unknown) => value is Record<string, any>} */
-const isSection = (value) => typeof value === "object" && value !== null && !Array.isArray(value);
+/** @returns {value is Record<string, any>} */
+function isSection(/** @type {unknown} */ value) {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}
 
-module.exports = { isSection, parseObject, stringify };
+exports.isSection = isSection;
+exports.parseObject = parseObject;
+exports.stringify = stringify;

@@ -219,4 +219,11 @@ function decodeEntry(item) {
   return entry(item.key, bytes, BigInt(item.mod_revision));
 }
 
-module.exports = { Keys, TEXT, checkRevision, decodeEntry, followPages, locate, readPages, writeHeaders };
+exports.Keys = Keys;
+exports.TEXT = TEXT;
+exports.checkRevision = checkRevision;
+exports.decodeEntry = decodeEntry;
+exports.followPages = followPages;
+exports.locate = locate;
+exports.readPages = readPages;
+exports.writeHeaders = writeHeaders;

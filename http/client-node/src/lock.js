@@ -191,4 +191,9 @@ class Lock {
   }
 }
 
-module.exports = { ELECTION, LEASE_ENDED, Lease, Lock, acquire, checkTtl };
+exports.ELECTION = ELECTION;
+exports.LEASE_ENDED = LEASE_ENDED;
+exports.Lease = Lease;
+exports.Lock = Lock;
+exports.acquire = acquire;
+exports.checkTtl = checkTtl;

@@ -157,4 +157,4 @@ function oncePer(cluster, name, period, job, ttl) {
   };
 }
 
-module.exports = { oncePer };
+exports.oncePer = oncePer;

@@ -98,4 +98,6 @@ function withSections(/** @type {string} */ name) {
   return (name.match(/[^.[\]]+/g) ?? []).map((key) => (path += `.${key}`));
 }
 
-module.exports = { convert, hasRivalSpellings, rankNames };
+exports.convert = convert;
+exports.hasRivalSpellings = hasRivalSpellings;
+exports.rankNames = rankNames;

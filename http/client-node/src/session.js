@@ -227,4 +227,4 @@ function parentId() {
   }
 }
 
-module.exports = { Session };
+exports.Session = Session;

@@ -129,4 +129,9 @@ async function read(variable, file) {
   });
 }
 
-module.exports = { checkDuration, checkFunction, checkName, checkOptions, readCredentials, resolveSettings };
+exports.checkDuration = checkDuration;
+exports.checkFunction = checkFunction;
+exports.checkName = checkName;
+exports.checkOptions = checkOptions;
+exports.readCredentials = readCredentials;
+exports.resolveSettings = resolveSettings;

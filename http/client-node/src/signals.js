@@ -55,4 +55,6 @@ class Monitor {
   }
 }
 
-module.exports = { Monitor, childOf, sleep };
+exports.Monitor = Monitor;
+exports.childOf = childOf;
+exports.sleep = sleep;

@@ -78,4 +78,4 @@ const withSignal = (term, signal) => ({
 /** @type {(signal: AbortSignal, error: any) => boolean} */
 const isAbortOf = (signal, error) => signal.aborted && (error === signal.reason || error?.name === "AbortError");
 
-module.exports = { singleton };
+exports.singleton = singleton;

@@ -103,4 +103,6 @@ class Task {
 /** @param {number} earlierFailures */
 const retryDelay = (earlierFailures) => Math.min(1000 * 2 ** earlierFailures, RETRY_DELAY_MAX);
 
-module.exports = { RETRY_DELAY_MAX, Task, retryDelay };
+exports.RETRY_DELAY_MAX = RETRY_DELAY_MAX;
+exports.Task = Task;
+exports.retryDelay = retryDelay;

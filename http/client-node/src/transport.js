@@ -135,4 +135,6 @@ const requestOptions = (node, { method, path, headers }, { token, tls }) => ({
   ...(node.protocol === "https:" && tls),
 });
 
-module.exports = { Reply, Transport, requestOptions };
+exports.Reply = Reply;
+exports.Transport = Transport;
+exports.requestOptions = requestOptions;

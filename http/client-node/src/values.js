@@ -110,4 +110,5 @@ function mask(message, values) {
     .replace(/\s+/g, " ");
 }
 
-module.exports = { nest, reasonFor };
+exports.nest = nest;
+exports.reasonFor = reasonFor;

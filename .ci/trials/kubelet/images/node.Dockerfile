@@ -1,4 +1,4 @@
-# Stands in for the sample's base image node:22-bookworm-slim, because CI pulls no images.
+# Stands in for the sample's base image node:26-bookworm-slim, because CI pulls no images.
 FROM parley-base:bookworm
 RUN apt-get update -qq \
  && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends nodejs \

@@ -67,7 +67,7 @@ export async function confirmingUnseal(send) {
       title: 'Replace a secret with plain text?', action: 'Store as plain text',
       text: `Everybody who can read ${path} will see the new value, and backups will keep it. ${advice}`,
     });
-    if (!insists) throw new Error(`Nothing was changed. ${advice}`);
+    if (!insists) throw new Error(`Nothing was changed. ${advice}`, { cause: problem });
     return send({ unseal: true });
   }
 }
