@@ -105,7 +105,7 @@
     <profile>
       <id>extended</id>
       <properties>
-        <keycloak.version>26.8.4</keycloak.version>
+        <keycloak.version>26.7.3</keycloak.version>
       </properties>
       <dependencies>
         <dependency>
