@@ -20,12 +20,14 @@ PROCEDURES = f'{SHORT_LIVED} ./parley soak --only procedures --upgrade-from "$(.
 
 # The trial laptop includes ./mvnw verify on JDK 21, so it takes the place of the step tests.
 SHIFTS = {
-    1: ("laptop", "manual", "packages", "testcontainers", "crowd"),
+    1: ("tests", "testcontainers", "crowd"),
     2: ("tests", "browser", "chart"),
     3: ("tests", "clients", "company", "kubernetes"),
     4: ("tests", "apps", "libraries"),
     5: ("tests", "compose"),
     6: ("tests", "kubelet"),
+    7: ("laptop",),
+    8: ("tests", "manual", "packages"),
 }
 
 
