@@ -1,5 +1,6 @@
 package dev.parley.coordination.process.host;
 
+import com.google.common.collect.MapMaker;
 import dev.parley.coordination.process.Kind;
 import dev.parley.coordination.process.LineBuffer;
 import dev.parley.coordination.process.ProcessHost.LogLine;
@@ -8,17 +9,14 @@ import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.data.Texts;
 import dev.parley.store.memory.MemoryAccount;
 import dev.parley.store.turns.Mutex;
-import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
@@ -43,7 +41,7 @@ final class Outputs implements AutoCloseable {
     private final LongSupplier epochMillis;
 
     /** A voice lives for as long as a sink, a follower or a task refers to it. A later one continues from the files. */
-    private final Map<String, WeakReference<Voice>> voices = new ConcurrentHashMap<>();
+    private final Map<String, Voice> voices = new MapMaker().weakValues().makeMap();
 
     private final Mutex voicesLock = new Mutex();
     private final BlockingQueue<Task> tasks = new LinkedBlockingQueue<>();
@@ -127,16 +125,7 @@ final class Outputs implements AutoCloseable {
 
     /** Locked so that a process never has two voices, which would give two lines the same number. */
     private Voice voice(String name) {
-        return voicesLock.get(() -> {
-            WeakReference<Voice> known = voices.get(name);
-            Voice voice = known == null ? null : known.get();
-            if (voice == null) {
-                voices.values().removeIf(unused -> unused.refersTo(null));
-                voice = new Voice(name);
-                voices.put(name, new WeakReference<>(voice));
-            }
-            return voice;
-        });
+        return voicesLock.get(() -> voices.computeIfAbsent(name, Voice::new));
     }
 
     /** Whether anything of this process is still kept in memory. */
@@ -171,14 +160,10 @@ final class Outputs implements AutoCloseable {
                 case Task.Leave(String name, LogListener listener) -> leave(name, listener);
                 case Task.Sweep(var processes) -> {
                     isSweepQueued.set(false);
-                    voices.values().removeIf(unused -> unused.refersTo(null));
                     OutputFiles.deleteAllBut(config.directory(), processes);
                 }
                 case Task.End end -> {
-                    voices.values().stream()
-                            .map(WeakReference::get)
-                            .filter(Objects::nonNull)
-                            .forEach(Voice::write);
+                    voices.values().forEach(Voice::write);
                     return;
                 }
             }
