@@ -429,6 +429,10 @@ public final class TestServer implements AutoCloseable {
                 (peer, lane, receiver) -> {
                     throw new Transport.LinkFailure("there is nobody else");
                 });
+        return gossiped(mesh, cluster);
+    }
+
+    public static GossipServices gossiped(Mesh mesh, ClusterKnowledge cluster) {
         var parts = new LoopSupervisor(System::nanoTime);
         return new GossipServices(
                 mesh,

@@ -8,7 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.parley.coordination.gossip.MeshTrio;
+import dev.parley.coordination.gossip.chat.ClusterKnowledge;
 import dev.parley.coordination.gossip.group.Groups;
+import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.data.Bytes;
 import java.net.URI;
@@ -20,10 +23,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ChatSocketTest {
@@ -228,6 +233,51 @@ class ChatSocketTest {
         try (Client client = client("long", "")) {
             client.send("{\"type\":\"message\",\"text\":\"" + "\\u0041".repeat(8_192) + "\"}");
             client.next("ack");
+        }
+    }
+
+    /** The peers respond to probes, but have no chat and so send no clock, which is how they treat a removed member. */
+    @Test
+    @Tag("slow")
+    void aNodeThatHasNotJoinedRefusesMessagesByHttpAndByWebSocket() throws InterruptedException {
+        try (var trio = new MeshTrio(mesh -> {})) {
+            trio.kill("n3");
+            var gossip = new AtomicReference<GossipServices>();
+            trio.start("n3", mesh -> gossip.set(TestServer.gossiped(mesh, new NotJoined())));
+            trio.awaitWhole();
+            try (var removed = TestServer.start(gossip.get());
+                    var client = new Client(removed, "lobby", "")) {
+                client.next("history");
+                client.send("by WebSocket");
+                HttpReply refused = removed.post("/v1/chat/rooms/lobby/messages", "{\"text\":\"by HTTP\"}");
+
+                assertEquals(503, refused.status());
+                assertEquals("not-ready", refused.problem());
+                assertEquals(1013, client.closeCode());
+                assertEquals(
+                        0,
+                        removed.get("/v1/chat/rooms/lobby/messages")
+                                .json()
+                                .get("messages")
+                                .size());
+            }
+        }
+    }
+
+    private static final class NotJoined implements ClusterKnowledge {
+        @Override
+        public boolean knowsMembers() {
+            return true;
+        }
+
+        @Override
+        public boolean hasJoined() {
+            return false;
+        }
+
+        @Override
+        public boolean hasLastingFormats() {
+            return true;
         }
     }
 
