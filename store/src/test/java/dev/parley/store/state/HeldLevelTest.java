@@ -15,6 +15,7 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,6 +27,7 @@ final class HeldLevelTest {
 
     /** @param ofRelease what the classes of version 1.4 compute here. The cells include the digest of the keys and the tree of revisions. */
     @ParameterizedTest
+    @Tag("slow")
     @CsvSource({
         "21, 73b45a709ba9284ea3ef93e433500a8be94a1801f2712f8aaf5e4b859738a9be",
         "22, 75681742c879ef4c037a0fe08d3b6a4c20e307f9a6853fbc18038860dff449d1"

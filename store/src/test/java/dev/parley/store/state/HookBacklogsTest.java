@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -134,6 +135,7 @@ final class HookBacklogsTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @EnumSource(names = {"OFF", "ENFORCE"})
     void everyWantedEventIsDeliveredInOrderOrCounted(Access.Mode mode) {
         begin(EntryCodec.LEVEL_OF_SHARES, mode);
