@@ -63,7 +63,7 @@ class SourceLayoutTest {
     }
 
     @Test
-    void everyLinkOfTheManualLeadsSomewhere() throws IOException {
+    void everyLinkOfTheManualLeadsSomewhere() {
         Stream<Path> readmes = Stream.of("", "store", "coordination", "http", "consistency-tests", ".ci")
                 .map(directory -> REPOSITORY.resolve(directory).resolve("README.md"));
         List<Path> pages = Stream.concat(readmes, filesBelow(REPOSITORY.resolve("docs")))
