@@ -11,6 +11,11 @@
   <artifactId>parley-coordination</artifactId>
   <name>Parley coordination</name>
 
+  <properties>
+    <!-- These tests wait for timers half of the time. TestServers has ports for five processes. -->
+    <test.processes>5</test.processes>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.parley</groupId>
@@ -132,6 +137,7 @@
       <id>extended</id>
       <properties>
         <test.jvm.arguments.more/>
+        <test.processes>2</test.processes>
       </properties>
     </profile>
   </profiles>

@@ -17,6 +17,8 @@
     <maven.compiler.release>17</maven.compiler.release>
     <!-- The oldest supported version. .ci/trials/apps also runs the jar on the newest one. -->
     <spring-boot.version>3.5.16</spring-boot.version>
+    <!-- Loading Spring takes longer than the tests, and each process loads it anew. -->
+    <test.processes>2</test.processes>
   </properties>
 
   <dependencies>
