@@ -12,7 +12,7 @@
   <name>Parley coordination</name>
 
   <properties>
-    <!-- These tests wait for timers half of the time. TestServers has ports for five processes. -->
+    <!-- Many of these tests wait for timers, so four processes leave a core idle. TestServers has ports for five processes. -->
     <test.processes>5</test.processes>
   </properties>
 
