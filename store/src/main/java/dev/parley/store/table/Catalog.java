@@ -143,7 +143,7 @@ final class Catalog {
         pinned.deleteOn(background);
     }
 
-    /** Deletes the files that are still waiting for the executor. */
+    /** Deletes the files that are still waiting for the executor, and waits for a deletion that the executor has begun. */
     void finishDeleting() {
         pinned.deleteDue();
     }

@@ -17,6 +17,10 @@ import java.util.concurrent.RejectedExecutionException;
 /** Keeps the files of tables that a checkpoint names after a merge has replaced them. Any thread. */
 final class PinnedFiles {
     private final Mutex lock = new Mutex();
+
+    /** Separate from {@link #lock}, because readers must not wait for the disk. */
+    private final Mutex deleting = new Mutex();
+
     private final Disk disk;
     private final Map<TableInfo, Integer> holders = new HashMap<>();
     private final Set<TableInfo> unwanted = new HashSet<>();
@@ -66,10 +70,13 @@ final class PinnedFiles {
         }
     }
 
+    /** Also waits for a deletion that another thread has begun, because that deletion would fail once the disk is closed. */
     void deleteDue() {
-        for (TableInfo table = due.poll(); table != null; table = due.poll()) {
-            deleteFiles(table);
-        }
+        deleting.run(() -> {
+            for (TableInfo table = due.poll(); table != null; table = due.poll()) {
+                deleteFiles(table);
+            }
+        });
     }
 
     private void deleteFiles(TableInfo table) {
