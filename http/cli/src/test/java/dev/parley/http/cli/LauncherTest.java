@@ -283,6 +283,27 @@ final class LauncherTest {
     }
 
     @Test
+    void onJava21AnArchiveLastsAsLongAsItsJar() throws Exception {
+        Path jar = jar();
+        Path archive = jar.resolveSibling("parley-21.jsa");
+        words("", "node");
+
+        // The new jar can be older than the former jar, or come from a clock that was ahead.
+        for (long days : List.of(0L, 1_000L, 30_000L)) {
+            Files.setLastModifiedTime(
+                    jar, FileTime.fromMillis(Duration.ofDays(days).toMillis()));
+            // A node of the former jar writes its archive only when it stops.
+            Files.writeString(archive, "of the former jar");
+            words("", "node");
+            assertFalse(Files.exists(archive));
+
+            Files.writeString(archive, "of this jar");
+            words("", "node");
+            assertTrue(Files.exists(archive));
+        }
+    }
+
+    @Test
     void whoMayNotWriteBesideTheJarHasACacheOfItsOwn() throws Exception {
         Path made = backdate(jar()).getParent();
         Path own = Files.createDirectory(directory.resolve("own"));
