@@ -1,19 +1,15 @@
 package dev.parley.store.state;
 
 import dev.parley.store.access.Rights;
-import dev.parley.store.data.Bytes;
 import dev.parley.store.data.MapView;
 import dev.parley.store.view.Access;
-import dev.parley.store.view.ShareAccounts;
-import dev.parley.store.view.ShareQueue;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
 /**
  * Keeps what nearly every batch needs, so that it is not decoded from the tables again: the mode of access control, the users' permissions,
- * the guards, the quotas, the accounts of shares and the last evicted report. The cache changes no outcome. Each change of a user, a role or
+ * the guards, the quotas and the accounts of shares. The cache changes no outcome. Each change of a user, a role or
  * the mode makes a new {@link Access.State}, at which the users are forgotten. For the states of one log, on one thread.
  */
 public final class ApplyCache {
@@ -24,8 +20,7 @@ public final class ApplyCache {
     private Optional<Access.State> lastState = Optional.empty();
     private Optional<GuardIndex> lastGuards = Optional.empty();
     private Optional<QuotaIndex> lastQuotas = Optional.empty();
-    private Map<ShareQueue.Kind, ShareAccounts> lastShares = new EnumMap<>(ShareQueue.Kind.class);
-    private Optional<Bytes> lastEvictedReport = Optional.empty();
+    private Shares lastShares = new Shares();
     private long lastIndex;
     private long lastRevision;
 
@@ -39,11 +34,6 @@ public final class ApplyCache {
         return revision == lastRevision ? lastGuards : Optional.empty();
     }
 
-    /** As {@link #stateAt}. */
-    Optional<Bytes> evictedReportAt(long revision) {
-        return revision == lastRevision ? lastEvictedReport : Optional.empty();
-    }
-
     /** Empty unless the last batch was the preceding log entry, because the count of a new quota advances without a revision. */
     Optional<QuotaIndex> quotasBefore(long index) {
         return index == lastIndex + 1 ? lastQuotas : Optional.empty();
@@ -53,12 +43,9 @@ public final class ApplyCache {
      * As {@link #quotasBefore}. A batch changes the accounts in place, so the cache gives them away: if the batch fails halfway, its
      * changes must not reach the next attempt.
      */
-    Map<ShareQueue.Kind, ShareAccounts> takeSharesBefore(long index) {
-        Map<ShareQueue.Kind, ShareAccounts> taken = lastShares;
-        lastShares = new EnumMap<>(ShareQueue.Kind.class);
-        if (index != lastIndex + 1) {
-            taken.clear();
-        }
+    Shares takeSharesBefore(long index) {
+        Shares taken = index == lastIndex + 1 ? lastShares : new Shares();
+        lastShares = new Shares();
         return taken;
     }
 
@@ -69,9 +56,7 @@ public final class ApplyCache {
             Optional<Access.State> state,
             Optional<GuardIndex> guards,
             Optional<QuotaIndex> quotas,
-            Map<ShareQueue.Kind, ShareAccounts> shares,
-            Optional<Bytes> evictedReport) {
-        lastEvictedReport = evictedReport;
+            Shares shares) {
         lastIndex = index;
         lastRevision = revision;
         lastState = state;

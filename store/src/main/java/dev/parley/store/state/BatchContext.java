@@ -27,12 +27,8 @@ import dev.parley.store.view.Leases;
 import dev.parley.store.view.Leases.Lease;
 import dev.parley.store.view.LimitCheck;
 import dev.parley.store.view.Quotas;
-import dev.parley.store.view.RememberedAnswers;
-import dev.parley.store.view.ShareAccounts;
-import dev.parley.store.view.ShareQueue;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** The batch being applied: where it stands in the log and how far the revision has come in it. */
@@ -47,11 +43,9 @@ final class BatchContext {
     private Optional<GuardIndex> guards;
     private Optional<Access.State> access;
     private Optional<QuotaBook> quotas;
-    private final Map<ShareQueue.Kind, ShareAccounts> shares;
+    private final Shares shares;
     private Optional<HookBacklogs> hookBacklogs = Optional.empty();
-    private Optional<Bytes> evictedReport;
     private final ApplyCache cache;
-    private Optional<Boolean> mayHaveOldAnswers = Optional.empty();
     private String user = "";
     private String comment = "";
 
@@ -64,7 +58,6 @@ final class BatchContext {
         this.revision = ClusterState.revision(map);
         this.access = cache.stateAt(revision);
         this.guards = cache.guardsAt(revision);
-        this.evictedReport = cache.evictedReportAt(revision);
         this.map = new HashingStateMap(map, revision);
         this.quotas = cache.quotasBefore(index).map(known -> new QuotaBook(this.map, known));
         this.shares = cache.takeSharesBefore(index);
@@ -197,15 +190,6 @@ final class BatchContext {
         return cache.creationOfUser(name, map, access());
     }
 
-    /** The cell of the last report without a holder that was evicted, if this node remembers it. No report's cell precedes that one. */
-    Optional<Bytes> evictedReport() {
-        return evictedReport;
-    }
-
-    void reportEvicted(Bytes cell) {
-        evictedReport = Optional.of(cell);
-    }
-
     void accessChanged() {
         access = Optional.empty();
     }
@@ -224,7 +208,7 @@ final class BatchContext {
         quotas = Optional.empty();
     }
 
-    /** Whether a full limit takes from its largest holder. Without enforced access control, a client could give any name. */
+    /** Whether items count toward their users' shares. Without enforced access control, a client could give any name. */
     boolean hasShares() {
         return formatLevel() >= EntryCodec.LEVEL_OF_SHARES && enforcesRights();
     }
@@ -234,17 +218,8 @@ final class BatchContext {
         return hasShares() ? user : "";
     }
 
-    /** Must not be changed below {@link EntryCodec#LEVEL_OF_SHARES}. */
-    ShareQueue shareQueue(ShareQueue.Kind kind) {
-        return new ShareQueue(map, shares.computeIfAbsent(kind, missing -> ShareAccounts.load(unkept(), missing)));
-    }
-
-    /** Read once for the batch, because every write with an Idempotency-Key asks. */
-    boolean mayHaveOldAnswers() {
-        if (mayHaveOldAnswers.isEmpty()) {
-            mayHaveOldAnswers = Optional.of(RememberedAnswers.mayHaveOld(map));
-        }
-        return mayHaveOldAnswers.get();
+    Shares shares() {
+        return shares;
     }
 
     /** Notes who asks for the next command, and why. */
@@ -363,10 +338,10 @@ final class BatchContext {
     void end() {
         endHookBacklogs();
         quotas.ifPresent(QuotaBook::end);
-        shares.values().forEach(accounts -> accounts.writeTo(map));
+        shares.end(map);
         SystemKeys.putNumber(map, SystemKeys.REVISION, revision);
         map.end();
-        cache.keep(index, revision, access, guards, quotas.map(QuotaBook::index), shares, evictedReport);
+        cache.keep(index, revision, access, guards, quotas.map(QuotaBook::index), shares);
     }
 
     /** Whether the stages of roll-outs need fresh evidence. */

@@ -99,7 +99,8 @@ final class ConfigAckHandler {
             return ack;
         }
         // Reports do not expire, and only their number is limited.
-        return ack.heldBy(holder, run.shareQueue(ShareQueue.Kind.REPORTS).add(holder, 0, 0, key.bytes()));
+        return ack.heldBy(
+                holder, run.shares().queue(run, ShareQueue.Kind.REPORTS).add(holder, 0, 0, key.bytes()));
     }
 
     private static void dequeue(BatchContext run, Key key, Live stored) {
@@ -107,7 +108,7 @@ final class ConfigAckHandler {
         if (ack.holder().isEmpty()) {
             run.map().removeCell(SystemKeys.configAck(stored.modRevision(), key));
         } else {
-            run.shareQueue(ShareQueue.Kind.REPORTS).remove(ack.holder(), ack.place());
+            run.shares().queue(run, ShareQueue.Kind.REPORTS).remove(ack.holder(), ack.place());
         }
     }
 
@@ -128,7 +129,7 @@ final class ConfigAckHandler {
         if (run.formatLevel() < EntryCodec.LEVEL_OF_SHARES) {
             return Optional.empty();
         }
-        ShareQueue queue = run.shareQueue(ShareQueue.Kind.REPORTS);
+        ShareQueue queue = run.shares().queue(run, ShareQueue.Kind.REPORTS);
         return total - queue.total(Unit.ITEMS) > queue.largestHolding(Unit.ITEMS)
                 ? Optional.empty()
                 : queue.evict(Unit.ITEMS, spared).map(item -> new Key(item.reference()));
@@ -137,13 +138,13 @@ final class ConfigAckHandler {
     private static Key evictWithoutHolder(BatchContext run) {
         List<Bytes> oldest = new ArrayList<>(1);
         // A scan from the beginning would pass the tombstones of all reports that were evicted before.
-        Bytes after = run.evictedReport().orElse(SystemKeys.CONFIG_ACKS);
+        Bytes after = run.shares().evictedReport().orElse(SystemKeys.CONFIG_ACKS);
         run.map().cellsAfter(SystemKeys.CONFIG_ACKS, after, (name, content) -> {
             oldest.add(name);
             return false;
         });
         run.map().removeCell(oldest.getFirst());
-        run.reportEvicted(oldest.getFirst());
+        run.shares().reportEvicted(oldest.getFirst());
         return SystemKeys.keyOfConfigAck(oldest.getFirst());
     }
 

@@ -1,6 +1,5 @@
 package dev.parley.store.state;
 
-import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.LeaderCommand.RaiseFormatLevel;
 import dev.parley.store.command.LeaderCommand.Tick;
@@ -14,9 +13,7 @@ import dev.parley.store.view.LogSize;
 import dev.parley.store.view.Members;
 import dev.parley.store.view.Members.Member;
 import dev.parley.store.view.Ownership;
-import dev.parley.store.view.RememberedAnswers;
 import dev.parley.store.view.RevisionAges;
-import dev.parley.store.view.ShareQueue;
 import java.util.List;
 
 /** What the leader asks for, and what it does to the log itself. The caller has checked that the epoch is current. */
@@ -47,10 +44,7 @@ final class LeaderHandler {
         RolloutHandler.tick(run);
         JobHandler.tick(run);
         ConfigRevisions.tick(run);
-        RememberedAnswers.forgetExpired(run.map());
-        if (run.formatLevel() >= EntryCodec.LEVEL_OF_SHARES) {
-            RememberedAnswers.forgetExpired(run.map(), run.shareQueue(ShareQueue.Kind.RESPONSES));
-        }
+        IdempotencyHandler.tick(run);
         LeaseCounts.tick(run);
         TokenSweep.tick(run, tick.atMillis());
         RevisionAges.mark(run.map(), run.revision());

@@ -12,9 +12,7 @@ import dev.parley.store.command.Submission;
 import dev.parley.store.config.ProtectionCheck;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
-import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
-import dev.parley.store.data.Limits;
 import dev.parley.store.data.RevisionRecord.Change;
 import dev.parley.store.data.StateMap;
 import dev.parley.store.data.SystemKeys;
@@ -36,13 +34,11 @@ import dev.parley.store.view.ConfigProposal;
 import dev.parley.store.view.Rollout;
 import dev.parley.store.view.Rollout.Begun;
 import dev.parley.store.view.Rollout.State;
-import dev.parley.store.view.RolloutAuthors;
 import dev.parley.store.view.RolloutPart;
 import dev.parley.store.view.Rollouts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -121,10 +117,7 @@ final class RolloutHandler {
                 .withStage(new Begun(revision, run.atMillis()), ClusterClock.ageMillis(run.map(), run.atMillis()));
         written.addAll(put(run, CanaryHandler.begin(run, rollout)));
         Rollouts.putUnderWay(run.map(), Stream.concat(Rollouts.underWay(run.map()).stream(), Stream.of(rollout.id())));
-        if (run.formatLevel() >= EntryCodec.LEVEL_OF_SHARES) {
-            RolloutAuthors.add(run.map(), run.unkept(), run.revision(), rollout);
-        }
-        forgetOldest(run, written);
+        ListedRollouts.add(run, rollout).ifPresent(evicted -> forget(run, evicted, written));
         return written;
     }
 
@@ -143,17 +136,8 @@ final class RolloutHandler {
     }
 
     /** With the roll-out that is forgotten goes what it left behind of paths that do not exist any more. */
-    private static void forgetOldest(BatchContext run, List<Change> written) {
-        long count = SystemKeys.number(run.map(), SystemKeys.ROLLOUT_COUNT, 0);
-        if (count < Limits.ROLLOUTS_KEPT_MAX) {
-            SystemKeys.putNumber(run.map(), SystemKeys.ROLLOUT_COUNT, count + 1);
-            return;
-        }
-        Rollout forgotten = toForget(run);
+    private static void forget(BatchContext run, Rollout forgotten, List<Change> written) {
         delete(run, new Change(Keyspace.CONFIG_ROLLOUT, Rollouts.keyOf(forgotten.id())), written);
-        if (run.formatLevel() >= EntryCodec.LEVEL_OF_SHARES) {
-            RolloutAuthors.remove(run.map(), forgotten.id());
-        }
         Rollouts.forgetReaders(run.map(), forgotten.id());
         ReviewHandler.rolloutForgotten(run, forgotten);
         Set<Change> alreadyWritten = Set.copyOf(written);
@@ -169,25 +153,6 @@ final class RolloutHandler {
                 delete(run, trail, written);
             }
         }
-    }
-
-    private static Rollout toForget(BatchContext run) {
-        if (run.hasShares()) {
-            Map<Long, String> ended = RolloutAuthors.all(run.unkept(), run.revision());
-            Rollouts.underWay(run.map()).forEach(ended::remove);
-            long id = ListEviction.oldestOfLargestHolder(List.copyOf(ended.entrySet()), Map.Entry::getValue)
-                    .getKey();
-            return Rollouts.find(run.map(), id).orElseThrow();
-        }
-        List<Rollout> oldest = new ArrayList<>(1);
-        run.map().scan(Keyspace.CONFIG_ROLLOUT, KeyRange.ALL, run.revision(), false, (key, live) -> {
-            Rollout found = Rollout.of(live);
-            if (!found.isUnderWay()) {
-                oldest.add(found);
-            }
-            return oldest.isEmpty();
-        });
-        return oldest.getFirst();
     }
 
     private static boolean isThere(BatchContext run, Change change) {

@@ -46,8 +46,6 @@ import dev.parley.store.view.LogSize;
 import dev.parley.store.view.LogWriters;
 import dev.parley.store.view.LogWriters.Writer;
 import dev.parley.store.view.Logins;
-import dev.parley.store.view.RememberedAnswers;
-import dev.parley.store.view.ShareQueue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -140,28 +138,9 @@ public final class StateMachine {
         }
         run.begin(submission);
         Optional<Idempotency> idempotency = submission.idempotency();
-        return idempotency.isPresent() ? decideOnce(run, submission, idempotency.get()) : decide(run, submission);
-    }
-
-    private static Outcome decideOnce(BatchContext run, Submission submission, Idempotency request) {
-        RememberedAnswers.Slot slot = RememberedAnswers.slotOf(run.formatLevel(), request.key(), run::creationOfUser);
-        Optional<Outcome> recalled = RememberedAnswers.recall(run.map(), slot, request, run.mayHaveOldAnswers());
-        if (recalled.isPresent()) {
-            return recalled.get();
-        }
-        long usersAsOf = run.access().since();
-        Outcome outcome = decide(run, submission);
-        if (run.access().since() != usersAsOf) { // the command may have created or deleted its own user
-            slot = RememberedAnswers.slotOf(run.formatLevel(), request.key(), run::creationOfUser);
-        }
-        var answer = new RememberedAnswers.Answer(request.fingerprint(), run.revision(), outcome);
-        if (run.hasShares()) {
-            RememberedAnswers.remember(
-                    run.map(), slot, answer, run.shareQueue(ShareQueue.Kind.RESPONSES), submission.user());
-        } else {
-            RememberedAnswers.remember(run.map(), slot, answer);
-        }
-        return outcome;
+        return idempotency.isPresent()
+                ? IdempotencyHandler.decideOnce(run, idempotency.get(), () -> decide(run, submission))
+                : decide(run, submission);
     }
 
     private static Outcome decide(BatchContext run, Submission submission) {
