@@ -17,7 +17,9 @@ import dev.parley.store.state.StateMachine;
 import dev.parley.store.state.StateMachine.Applied;
 import dev.parley.store.storage.StateStore;
 import dev.parley.store.storage.StateStore.Position;
+import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.view.ClusterState;
+import java.io.UncheckedIOException;
 import java.util.List;
 
 /** Turns stored entries into state, one after the other, and publishes each. */
@@ -61,6 +63,10 @@ public final class Applier {
         agreedLevel = 0;
     }
 
+    /**
+     * @throws EntryFailure if the entry makes the machine throw; the store must then be closed without a flush
+     * @throws StoreFailure if the disk fails or the tables are damaged
+     */
     public Step apply(StoredEntry stored) {
         if (agreedLevel == 0) {
             agreedLevel = ClusterState.formatLevel(store.map());
@@ -88,8 +94,21 @@ public final class Applier {
                                 + ", but this version of Parley only reads up to level " + EntryCodec.FORMAT_LEVEL);
             case Decoded.Damaged(String why) ->
                 new Step.Impossible(ReplicaFault.ENTRY_DAMAGED, "entry " + expected + ": " + why);
-            case Decoded.Entry(LogEntry entry) -> apply(stored, entry);
+            case Decoded.Entry(LogEntry entry) -> applyOrBlame(stored, entry);
         };
+    }
+
+    private Step applyOrBlame(StoredEntry stored, LogEntry entry) {
+        EntryInProgress inProgress = EntryInProgress.begin(stored.index().value(), entry, store);
+        try {
+            return apply(stored, entry);
+        } catch (StoreFailure | UncheckedIOException ofThisDisk) {
+            throw ofThisDisk;
+        } catch (RuntimeException | Error ofTheEntry) {
+            throw new EntryFailure(inProgress, ofTheEntry);
+        } finally {
+            EntryInProgress.end();
+        }
     }
 
     private Step apply(StoredEntry stored, LogEntry entry) {

@@ -161,6 +161,9 @@ final class ReplicaThread implements AutoCloseable {
             life = Life.STOPPED;
             inbox.drainTo(core, this::updateTime, Integer.MAX_VALUE);
             publish(core.status());
+        } catch (EntryFailure failure) {
+            life = Life.FAILED;
+            faults.fault(failure.getMessage() + "; " + failure.remedy(), failure);
         } catch (Throwable cause) {
             life = Life.FAILED;
             if (stopBy.isPresent() && FullDiskWait.isDiskFull(cause)) {
