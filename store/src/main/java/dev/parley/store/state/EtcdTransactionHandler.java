@@ -1,6 +1,7 @@
 package dev.parley.store.state;
 
 import dev.parley.store.command.Command.LeaseChoice;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.EtcdTransaction;
 import dev.parley.store.command.EtcdTransaction.Request;
 import dev.parley.store.command.Outcome;
@@ -26,6 +27,7 @@ final class EtcdTransactionHandler extends EtcdEvaluation {
     private final PendingChanges pending;
     private int keysRead;
     private long valueBytesRead;
+    private long valueBytesKept;
 
     private EtcdTransactionHandler(BatchContext run, long answerBytesMax) {
         super(run.map(), run.revision(), answerBytesMax);
@@ -69,10 +71,15 @@ final class EtcdTransactionHandler extends EtcdEvaluation {
     protected void scanNewest(KeyRange range, MapView.Visitor visitor) {
         Optional<Key> only = range.onlyKey();
         if (only.isPresent()) {
-            pending.live(only.get()).ifPresent(live -> visitor.visit(only.get(), live));
+            MapView.Visitor bounded = hasBoundedWork() ? counted(visitor) : visitor;
+            pending.live(only.get()).ifPresent(live -> bounded.visit(only.get(), live));
         } else {
             pending.scan(range, counted(visitor));
         }
+    }
+
+    private boolean hasBoundedWork() {
+        return run.formatLevel() >= EntryCodec.LEVEL_OF_BOUNDED_WORK;
     }
 
     /** Ends the scan, and the transaction, when it has looked at more than it may: no node applies anything else meanwhile. */
@@ -124,6 +131,11 @@ final class EtcdTransactionHandler extends EtcdEvaluation {
             pending.put(put.key(), put.value().get(), EtcdTransaction.CONTENT_TYPE, lease);
         } else {
             former.ifPresent(kept -> pending.put(put.key(), kept.value(), kept.contentType(), lease));
+            valueBytesKept += numbers.valueBytes();
+            if (valueBytesKept > Limits.VALUE_BYTES_PER_RESTORE_MAX && hasBoundedWork()) {
+                // Like a restore, such a put writes a value again that is not in the request.
+                refuse(new Outcome.RangeTooLarge(Limits.KEYS_PER_COMMAND_MAX));
+            }
         }
         return new Response.Put(
                 pending.revision(), former.filter(live -> put.previous()).map(live -> item(put.key(), live)));

@@ -282,7 +282,9 @@ final class PendingChanges {
         growth().apply();
         List<Change> changes = new ArrayList<>(after.size() + 1);
         SortedMap<Long, Integer> gains = leaseGains();
-        for (Map.Entry<Key, Version> changed : after.entrySet()) {
+        // The map copies each value, so the originals go one by one.
+        for (var pending = after.entrySet().iterator(); pending.hasNext(); pending.remove()) {
+            Map.Entry<Key, Version> changed = pending.next();
             write(changed.getKey(), changed.getValue(), changes);
         }
         granted.ifPresent(lease -> {

@@ -28,11 +28,13 @@ import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Limits;
+import dev.parley.store.data.SystemKeys;
 import dev.parley.store.data.Version.Live;
 import dev.parley.store.view.EtcdEvaluation;
 import dev.parley.store.view.RangeReader;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +45,8 @@ import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class EtcdTransactionHandlerTest {
     private final StateScript script = new StateScript();
@@ -60,6 +64,33 @@ final class EtcdTransactionHandlerTest {
         assertEquals(
                 new EtcdTransactionDone(true, 1, List.of(ofPut, new Response.Nested(false, List.of(ofPut)))), done);
         assertEquals("else", script.valueOf("c"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"23, 17, true", "24, 16, true", "24, 17, false"})
+    void theValuesThatPutsKeepAreBoundedTogether(int level, int values, boolean isDone) {
+        SystemKeys.putNumber(script.map, SystemKeys.FORMAT_LEVEL, level);
+        Request[] keeping = new Request[values];
+        for (int i = 0; i < values; i++) {
+            script.run(StateScript.put("k" + i, "v".repeat(Limits.VALUE_BYTES_MAX)));
+            keeping[i] = new Request.Put(Key.of("k" + i), Optional.empty(), Optional.of(0L), false);
+        }
+
+        assertEquals(isDone, script.run(EtcdTransaction.of(keeping)) instanceof EtcdTransactionDone);
+        assertEquals(isDone ? values + 1 : values, script.revision());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"23, 3, true", "24, 2, true", "24, 3, false"})
+    void readsOfSingleKeysCountAsExamined(int level, int transactions, boolean isDone) {
+        SystemKeys.putNumber(script.map, SystemKeys.FORMAT_LEVEL, level);
+        script.run(StateScript.put("large", "v".repeat(Limits.VALUE_BYTES_MAX)));
+        var count = new RangeRead(one("large"), 0, 0, Order.KEY, false, Revisions.ANY, Revisions.ANY, Content.COUNT);
+        var reads = new EtcdTransaction(List.of(), Collections.nCopies(60, new Request.Range(count)), List.of());
+        var all =
+                new EtcdTransaction(List.of(), Collections.nCopies(transactions, new Request.Nested(reads)), List.of());
+
+        assertEquals(isDone, script.run(all) instanceof EtcdTransactionDone);
     }
 
     @Test
