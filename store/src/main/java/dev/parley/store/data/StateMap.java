@@ -14,6 +14,9 @@ public interface StateMap extends MapView {
 
     void removeCell(Bytes name);
 
+    /** Called between two commands of an entry, where the map may move what the entry has written so far out of memory. */
+    default void betweenCommands() {}
+
     /** Says that no key of the range lives at the newest revision, which {@code revision} is, so that scans may pass it over. */
     default void emptied(Keyspace keyspace, KeyRange range, long revision) {}
 }

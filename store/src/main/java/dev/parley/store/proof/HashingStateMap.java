@@ -35,7 +35,7 @@ public final class HashingStateMap implements StateMap, ReadThrough {
     /** Versions read are kept until the revision ends, because most are about to be replaced; so many bytes of them. */
     private static final int READ_BYTES_MAX = 4 << 20;
 
-    /** What one takes beside its value, roughly. */
+    /** What one takes beside its key and value, roughly. */
     private static final int READ_OVERHEAD_BYTES = 128;
 
     /** A map that was larger is not cleared but replaced, because it stays as large, and as slow to clear. */
@@ -273,8 +273,9 @@ public final class HashingStateMap implements StateMap, ReadThrough {
     private void keep(Keyspace keyspace, Key key, Optional<Version> found) {
         int valueBytes =
                 found.orElse(null) instanceof Version.Live live ? live.value().size() : 0;
-        if (readBytes + valueBytes + READ_OVERHEAD_BYTES <= READ_BYTES_MAX) {
-            readBytes += valueBytes + READ_OVERHEAD_BYTES;
+        int bytes = key.bytes().size() + valueBytes + READ_OVERHEAD_BYTES;
+        if (readBytes + bytes <= READ_BYTES_MAX) {
+            readBytes += bytes;
             touched(keyspace, key).former = found;
         }
     }

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  * Writes the memtable of one directory to a table in the background, one flush at a time: by its size, by time, by the
  * number of log entries, or on request. Confined to the owner thread, except for {@link #request}.
  */
-final class FlushScheduler {
+final class FlushScheduler implements EntrySpill.Flushes {
     private final Disk disk;
     private final Catalog catalog;
     private final TableConfig config;
@@ -24,6 +24,7 @@ final class FlushScheduler {
     private final LayeredState state;
     private final Consumer<Layers> replaceLayers;
     private final FlushSchedule schedule;
+    private final EntrySpill spill;
     private final AtomicBoolean requested = new AtomicBoolean();
     private Optional<BackgroundTask<Result>> flushing = Optional.empty();
 
@@ -51,6 +52,8 @@ final class FlushScheduler {
         this.replaceLayers = replaceLayers;
         this.durable = catalog.manifest().position();
         this.schedule = new FlushSchedule(config, durable);
+        this.spill = new EntrySpill(disk, catalog, config, this);
+        state.spillTo(spill);
     }
 
     /** The position of the last flush that was collected. */
@@ -91,6 +94,20 @@ final class FlushScheduler {
             durable = flushed.position();
             sweepUnfinished = result.swept().unfinished();
         }
+    }
+
+    @Override
+    public void settle() {
+        awaitFinished();
+        collectFinished();
+    }
+
+    @Override
+    public void committed(Position position, Layers layers, boolean isSweepUnfinished) {
+        replaceLayers.accept(layers);
+        schedule.frozen(position);
+        durable = position;
+        sweepUnfinished = isSweepUnfinished;
     }
 
     /** Everything that was written must be published: a manifest names the end of a log entry, never its middle. */
@@ -135,5 +152,6 @@ final class FlushScheduler {
         flushing.ifPresent(task -> task.abandon(result -> result.flushed().discard()));
         flushing = Optional.empty();
         releaseHeld();
+        spill.release();
     }
 }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a {@link TableStore}. Its owner thread writes into the active memtable, reads from there at once, and publishes the
@@ -49,6 +50,14 @@ final class LayeredState implements StateMap, ReadThrough {
     /** The layers with what is not published yet. */
     private LayeredMap newest;
 
+    private @Nullable EntrySpill spill;
+
+    /** The layers of an entry that has spilled, until it is published. They are held once. */
+    private @Nullable Layers spilled;
+
+    /** What the memtable that apply writes held before the current entry. */
+    private long heapBytesBeforeEntry;
+
     /** Whether everything written so far belongs to entries that are applied as a whole. */
     private boolean whole = true;
 
@@ -65,7 +74,7 @@ final class LayeredState implements StateMap, ReadThrough {
     LayeredState(UUID store, Position position, List<Table> tables, BiConsumer<UUID, String> damaged) {
         this.damaged = damaged;
         this.published = of(store, position, tables);
-        this.newest = newest(published);
+        this.newest = newest(published.layers(), published.empty());
     }
 
     private static Published of(UUID store, Position position, List<Table> tables) {
@@ -82,19 +91,46 @@ final class LayeredState implements StateMap, ReadThrough {
                 new RangeChanges());
     }
 
-    private static LayeredMap newest(Published state) {
-        return new LayeredMap(
-                state.layers().all(),
-                Long.MAX_VALUE,
-                state.empty(),
-                state.layers().deleted());
+    private static LayeredMap newest(Layers layers, EmptyRanges empty) {
+        return new LayeredMap(layers.all(), Long.MAX_VALUE, empty, layers.deleted());
+    }
+
+    /** Without this, all changes of an entry stay in memory. */
+    void spillTo(EntrySpill target) {
+        spill = target;
     }
 
     // -- as apply sees it -------------------------------------------------------------------------------------------
 
     private MemTable writing() {
-        whole = false;
-        return published.layers().active();
+        MemTable active = newestLayers().active();
+        if (whole) {
+            whole = false;
+            heapBytesBeforeEntry = active.heapBytes();
+        }
+        return active;
+    }
+
+    /** The layers with what is not published yet. */
+    Layers newestLayers() {
+        return spilled == null ? published.layers() : spilled;
+    }
+
+    @Override
+    public void betweenCommands() {
+        if (spill != null && !whole && spill.isDue(newestLayers().active().heapBytes() - heapBytesBeforeEntry)) {
+            replaceSpilled(spill.spill(this));
+            heapBytesBeforeEntry = 0;
+        }
+    }
+
+    private void replaceSpilled(@Nullable Layers next) {
+        Layers before = spilled;
+        spilled = next;
+        newest = newest(newestLayers(), published.empty());
+        if (before != null) {
+            before.release();
+        }
     }
 
     @Override
@@ -140,7 +176,20 @@ final class LayeredState implements StateMap, ReadThrough {
 
     /** Shows readers everything written so far, as of this position. */
     void publish(Position position) {
-        Layers layers = published.layers();
+        Layers before = published.layers();
+        Layers layers = newestLayers();
+        show(position, layers);
+        if (spill != null && spilled != null) {
+            spilled = null; // the published state has taken over the hold
+            try {
+                spill.commit(position, layers, before.tables());
+            } finally {
+                before.release();
+            }
+        }
+    }
+
+    private void show(Position position, Layers layers) {
         UnchangedConfig config = published.config();
         if (hasUnpublishedConfig) {
             config = new UnchangedConfig(
@@ -220,18 +269,20 @@ final class LayeredState implements StateMap, ReadThrough {
     /** Goes on with another state, see the constructor. Open views keep the former one. */
     void replaceState(UUID store, Position position, List<Table> tables) {
         replace(of(store, position, tables));
+        replaceSpilled(null);
         whole = true;
     }
 
     private void replace(Published next) {
         Published before = published;
         published = next;
-        newest = newest(next);
+        newest = newest(newestLayers(), next.empty());
         before.layers().release();
     }
 
     /** Open views stay readable. */
     void close() {
+        replaceSpilled(null);
         published.layers().release();
     }
 }

@@ -7,6 +7,7 @@ import static dev.parley.store.backup.OfflineTables.open;
 import dev.parley.store.backup.ArchiveFile;
 import dev.parley.store.backup.OfflineTables;
 import dev.parley.store.backup.continuous.BackupCatalog.RestoreChain;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.LogEntry;
 import dev.parley.store.log.LogEvent.StoredEntry;
 import dev.parley.store.log.LogIndex;
@@ -78,12 +79,17 @@ public final class LogReplay {
 
     /**
      * A batch makes many revisions, and the wanted one may lie in its middle. Only applying the batch shows which command makes which
-     * revision, so a trial comes first. Closing the store without a flush discards the trial.
+     * revision, so a trial comes first. The trial is never published, so it leaves nothing behind.
      */
     private static void applyPart(Path tables, StoredEntry entry, long wanted, LongSupplier nanos) {
         List<StateMachine.Answer> answers;
         try (TableStore trial = open(tables)) {
-            if (!(apply(new Applier(trial, Applier.Machine.real()), entry).applied() instanceof Applied.Batch batch)) {
+            if (!(EntryCodec.decode(entry.content()) instanceof EntryCodec.Decoded.Entry(LogEntry decoded))) {
+                throw new StoreFailure("entry " + entry.index() + " is damaged, or of a newer version of Parley");
+            }
+            Applied applied = Applier.Machine.real()
+                    .apply(trial.map(), entry.index().value(), entry.content().size(), decoded);
+            if (!(applied instanceof Applied.Batch batch)) {
                 return;
             }
             answers = batch.answers();
