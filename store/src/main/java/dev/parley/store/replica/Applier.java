@@ -13,6 +13,7 @@ import dev.parley.store.log.LogPage;
 import dev.parley.store.log.ReplicaFault;
 import dev.parley.store.proof.HistoryChain;
 import dev.parley.store.state.ApplyCache;
+import dev.parley.store.state.Recipients;
 import dev.parley.store.state.StateMachine;
 import dev.parley.store.state.StateMachine.Applied;
 import dev.parley.store.storage.StateStore;
@@ -29,10 +30,16 @@ public final class Applier {
     public interface Machine {
         Applied apply(StateMap map, long index, int entryBytes, LogEntry entry);
 
-        /** That of the product, for one replica. */
+        /** That of the product, for a replay in which no client waits. */
         static Machine real() {
+            return real(Recipients.NOBODY);
+        }
+
+        /** That of the product, for one replica. */
+        static Machine real(Recipients recipients) {
             ApplyCache cache = new ApplyCache();
-            return (map, index, entryBytes, entry) -> StateMachine.apply(map, index, entryBytes, entry, cache);
+            return (map, index, entryBytes, entry) ->
+                    StateMachine.apply(map, index, entryBytes, entry, cache, recipients);
         }
     }
 

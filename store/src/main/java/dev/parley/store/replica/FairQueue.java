@@ -10,6 +10,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** A bounded queue of requests with one lane for each source. Lanes are served round robin, and each keeps its order. One thread. */
@@ -127,6 +128,18 @@ final class FairQueue {
         }
         rotation.addAll(passed);
         return rejectedFirst;
+    }
+
+    /** Removes and returns the request whose turn it is, if it passes the test. Either way, the next lane has the next turn. */
+    Optional<PendingRequest> pollIf(Predicate<PendingRequest> test) {
+        Lane lane = rotation.pollFirst();
+        if (lane == null) {
+            return Optional.empty();
+        }
+        Optional<PendingRequest> first = Optional.of(lane.requests.getFirst()).filter(test);
+        first.ifPresent(request -> count(lane, lane.requests.removeFirst(), -1));
+        rotate(lane);
+        return first;
     }
 
     private void rotate(Lane lane) {

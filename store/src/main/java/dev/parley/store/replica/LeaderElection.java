@@ -62,7 +62,7 @@ final class LeaderElection {
     void applied(Applied applied, long nowNanos) {
         if (applied instanceof Applied.Batch(long writer, long number, List<Answer> answers, var revisions)) {
             for (Answer answer : answers) {
-                if (answer.outcome() instanceof Outcome.LeadershipResigned(String leader, long epoch)
+                if (answer.kept().orElse(null) instanceof Outcome.LeadershipResigned(String leader, long epoch)
                         && leader.equals(node)) {
                     coolDown(nowNanos);
                 }

@@ -57,13 +57,13 @@ final class LeaseExpiry {
     private void expire(long nowNanos) {
         List<RunOut> due = clocks.runOut(nowNanos, EXPIRIES_IN_FLIGHT_MAX - expiriesInFlight);
         for (RunOut runOut : due) {
-            expiriesInFlight++;
             proposer.propose(new LeaderCommand.ExpireLease(epoch, runOut.lease(), runOut.keepalives()), result -> {
                 expiriesInFlight--;
                 if (!(result instanceof Result.Decided)) {
                     clocks.notEnded(runOut);
                 }
             });
+            expiriesInFlight++; // only now, because proposing reads the tables, which may throw
         }
     }
 
@@ -92,7 +92,7 @@ final class LeaseExpiry {
             }
         }
         if (done.applied() instanceof Applied.Batch(long writer, long number, List<Answer> answers, var revisions)) {
-            answers.forEach(answer -> keptAlive(answer.outcome(), nowNanos));
+            answers.forEach(answer -> answer.kept().ifPresent(outcome -> keptAlive(outcome, nowNanos)));
         }
     }
 

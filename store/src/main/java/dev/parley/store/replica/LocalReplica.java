@@ -93,18 +93,23 @@ public final class LocalReplica implements Replica, AutoCloseable {
 
     @Override
     public void submit(Submission submission, Duration timeout, Consumer<Result> answered) {
+        submit(submission, timeout, AnswerMemory.UNLIMITED, answered);
+    }
+
+    @Override
+    public void submit(Submission submission, Duration timeout, AnswerMemory memory, Consumer<Result> answered) {
         Turns.commit();
         long deadline = deadline(timeout);
         var expected = deadlines.expect(deadline, (Result) new Result.Unknown(), answered);
-        propose(submission, deadline, result -> expected.answer(() -> result));
+        propose(submission, deadline, memory, result -> expected.answer(() -> result));
     }
 
-    private void propose(Submission submission, long deadline, Consumer<Result> answered) {
+    private void propose(Submission submission, long deadline, AnswerMemory memory, Consumer<Result> answered) {
         EncodedSubmission encoded = EntryCodec.encodeSubmission(fit(submission));
         int level = encoded.level();
-        PendingRequest request = new PendingRequest(submission, encoded, deadline, result -> {
+        PendingRequest request = new PendingRequest(submission, encoded, deadline, memory, result -> {
             if (result.equals(new Result.NotApplied(Refusal.UPGRADE_UNFINISHED))) {
-                catchUp(deadline, answered, () -> awaitLevel(submission, level, deadline, answered));
+                catchUp(deadline, answered, () -> awaitLevel(submission, level, deadline, memory, answered));
             } else {
                 answered.accept(result);
             }
@@ -149,7 +154,8 @@ public final class LocalReplica implements Replica, AutoCloseable {
      * Proposes a command of a newer format level as soon as that is agreed, or refuses it when a member does not read it. Between the
      * registration of the last member that reads it and the agreement there may be an election, in a new cluster for example.
      */
-    private void awaitLevel(Submission submission, int level, long deadline, Consumer<Result> answered) {
+    private void awaitLevel(
+            Submission submission, int level, long deadline, AnswerMemory memory, Consumer<Result> answered) {
         Optional<StateView> newest = view();
         if (newest.isEmpty()) {
             answered.accept(new Result.NotApplied(owner.refusal()));
@@ -162,13 +168,13 @@ public final class LocalReplica implements Replica, AutoCloseable {
             readByAll = Members.all(view).stream().allMatch(member -> member.formatLevel() >= level);
         }
         if (agreed) {
-            propose(submission, deadline, answered);
+            propose(submission, deadline, memory, answered);
         } else if (!readByAll) {
             answered.accept(new Result.NotApplied(Refusal.UPGRADE_UNFINISHED));
         } else if (owner.now() >= deadline) {
             answered.accept(new Result.NotApplied(Refusal.TIMED_OUT));
         } else {
-            LEVEL_LOOKS.execute(() -> awaitLevel(submission, level, deadline, answered));
+            LEVEL_LOOKS.execute(() -> awaitLevel(submission, level, deadline, memory, answered));
         }
     }
 

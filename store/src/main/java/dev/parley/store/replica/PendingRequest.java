@@ -2,6 +2,7 @@ package dev.parley.store.replica;
 
 import dev.parley.store.command.EncodedSubmission;
 import dev.parley.store.command.Submission;
+import dev.parley.store.replica.CostEstimate.Cost;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.turns.Party;
 import dev.parley.store.turns.Turns;
@@ -28,12 +29,28 @@ final class PendingRequest {
     private final EncodedSubmission encoded;
     private final long deadlineNanos;
     private final Consumer<Result> whenKnown;
+    private final AnswerMemory memory;
     private final AtomicBoolean answered = new AtomicBoolean();
 
     private volatile Runnable release = () -> {};
 
-    /** @param encoded the submission as a batch holds it */
+    // Only the owner thread changes these two, and no other thread answers a request that the owner has taken.
+    private Cost cost = Cost.NONE;
+    private long reservedBytes;
+
+    /** A command of the node itself. */
     PendingRequest(Submission submission, EncodedSubmission encoded, long deadlineNanos, Consumer<Result> whenKnown) {
+        this(submission, encoded, deadlineNanos, AnswerMemory.UNLIMITED, whenKnown);
+    }
+
+    /** @param encoded the submission as a batch holds it */
+    PendingRequest(
+            Submission submission,
+            EncodedSubmission encoded,
+            long deadlineNanos,
+            AnswerMemory memory,
+            Consumer<Result> whenKnown) {
+        this.memory = memory;
         this.source = new Source(submission.user(), Turns.party());
         this.submission = submission;
         this.encoded = encoded;
@@ -57,6 +74,32 @@ final class PendingRequest {
         return deadlineNanos;
     }
 
+    Cost cost() {
+        return cost;
+    }
+
+    void estimated(Cost estimate) {
+        cost = estimate;
+    }
+
+    /** Takes memory for the estimated answer, and returns whether there was enough. */
+    boolean reserveAnswer() {
+        if (cost.answerBytes() > 0 && !memory.reserve(cost.answerBytes())) {
+            return false;
+        }
+        reservedBytes = cost.answerBytes();
+        return true;
+    }
+
+    /** Takes memory for the actual answer, first from the reservation. Returns false if there is too little, or nobody waits any more. */
+    boolean claimAnswer(long bytes) {
+        if (answered() || (bytes > reservedBytes && !memory.take(bytes - reservedBytes))) {
+            return false;
+        }
+        reservedBytes = Math.max(0, reservedBytes - bytes);
+        return true;
+    }
+
     boolean answered() {
         return answered.get();
     }
@@ -72,6 +115,9 @@ final class PendingRequest {
     void answer(Result result) {
         if (answered.compareAndSet(false, true)) {
             release.run();
+            if (reservedBytes > 0) {
+                memory.release(reservedBytes);
+            }
             whenKnown.accept(result);
         }
     }

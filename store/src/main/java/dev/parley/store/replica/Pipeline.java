@@ -7,6 +7,7 @@ import dev.parley.store.command.MemberCommand;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.log.ReplicatedLog;
 import dev.parley.store.replica.Replica.Result;
+import dev.parley.store.state.Recipients;
 import dev.parley.store.state.StateMachine.Answer;
 import dev.parley.store.state.StateMachine.Applied;
 import java.util.ArrayDeque;
@@ -34,7 +35,7 @@ import java.util.UUID;
  * never applied and, since a closed writer stays closed, never will be: it is handed back and may go out again under
  * another writer.
  */
-final class Pipeline {
+final class Pipeline implements Recipients {
     /** With one batch every 5 ms, this keeps a log busy that takes a third of a second to answer. */
     private static final int SMALL_BATCHES_UNRESOLVED_MAX = 64;
 
@@ -338,6 +339,15 @@ final class Pipeline {
         }
     }
 
+    @Override
+    public boolean claim(LogEntry.Batch applying, int position, long bytes) {
+        NumberedBatch batch = unresolved.peekFirst();
+        return applying.writer() == writer
+                && batch != null
+                && position < batch.proposals().size()
+                && batch.proposals().get(position).claimAnswer(bytes);
+    }
+
     /**
      * Takes notice of an applied entry.
      *
@@ -395,7 +405,12 @@ final class Pipeline {
         batch.onlySend().ifPresent(ticket -> barriers.stored(ticket, index));
         for (int i = 0; i < answers.size(); i++) {
             Answer answer = answers.get(i);
-            batch.proposals().get(i).answer(new Result.Decided(answer.outcome(), answer.revision()));
+            batch.proposals()
+                    .get(i)
+                    .answer(
+                            answer.kept().isPresent()
+                                    ? new Result.Decided(answer.outcome(), answer.revision())
+                                    : new Result.Unknown());
         }
     }
 

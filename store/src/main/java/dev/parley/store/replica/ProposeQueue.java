@@ -17,10 +17,12 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Submissions that were not sent yet: whatever happens to one in here, it definitely did not happen. Those of the
- * cluster itself go first, then renewals and votes, and then the other commands of all callers in turn.
+ * cluster itself go first, then renewals and votes, and then the other commands of all callers in turn. {@link CostlyCommands}
+ * join them a few at a time.
  */
 final class ProposeQueue {
     private static final int SYSTEM_COMMANDS_MAX = 4_096;
@@ -29,6 +31,7 @@ final class ProposeQueue {
     private final Deque<PendingRequest> ofCluster = new ArrayDeque<>();
     private final FairQueue urgent;
     private final FairQueue ordinary;
+    private final CostlyCommands costly;
     private final int entryBytesMax;
     private final StateStore store;
     private final LeaseAdmission leases = new LeaseAdmission(LeaseAdmission.FITTING);
@@ -46,6 +49,8 @@ final class ProposeQueue {
     ProposeQueue(ReplicaConfig.Waiting bounds, int entryBytesMax, StateStore store, LogQuota quota) {
         this.urgent = new FairQueue(bounds.submissionsMax(), URGENT_BYTES_MAX);
         this.ordinary = new FairQueue(bounds.submissionsMax(), bounds.submissionBytesMax());
+        this.costly =
+                new CostlyCommands(bounds.submissionsMax(), Math.max(bounds.submissionBytesMax() / 4, entryBytesMax));
         this.entryBytesMax = entryBytesMax;
         this.store = store;
         this.quota = quota;
@@ -53,6 +58,11 @@ final class ProposeQueue {
 
     boolean isEmpty() {
         return size() == 0;
+    }
+
+    /** Whether no costly command waits for its turn either. */
+    boolean isDrained() {
+        return isEmpty() && costly.isEmpty();
     }
 
     /** Whether there is something that may be sent now. @param isCongested see {@link Pipeline#isCongested} */
@@ -97,6 +107,26 @@ final class ProposeQueue {
         if (!isWritable(proposal.encoded().level())) {
             return Optional.of(Refusal.UPGRADE_UNFINISHED);
         }
+        proposal.estimated(CostEstimate.of(
+                proposal.submission().command(), store.map(), store.position().revision()));
+        if (!CostlyCommands.isCostly(proposal.cost())) {
+            return enqueue(proposal);
+        }
+        earliestDeadline = Math.min(earliestDeadline, proposal.deadlineNanos());
+        return costly.offer(proposal) ? Optional.empty() : Optional.of(Refusal.QUEUE_FULL);
+    }
+
+    /** Queues the costly commands whose turn has come. The disk is checked again, because their predecessors may have filled it. */
+    void releaseCostly() {
+        for (var next = costly.next(); next.isPresent(); next = costly.next()) {
+            PendingRequest request = next.get();
+            Optional<Refusal> refusal =
+                    hasRoom(request.submission().command()) ? enqueue(request) : Optional.of(Refusal.DISK_FULL);
+            refusal.ifPresent(why -> request.answer(new Result.NotApplied(why)));
+        }
+    }
+
+    private Optional<Refusal> enqueue(PendingRequest proposal) {
         if (isSystem(proposal)) {
             if (ofCluster.size() >= SYSTEM_COMMANDS_MAX) {
                 return Optional.of(Refusal.QUEUE_FULL);
@@ -210,16 +240,16 @@ final class ProposeQueue {
 
     private void refuseIf(Predicate<PendingRequest> refused, Refusal why) {
         earliestDeadline = PendingRequest.NO_DEADLINE;
-        for (FairQueue queue : List.of(urgent, ordinary)) {
-            List<PendingRequest> removed = queue.removeIf(proposal -> {
-                if (refused.test(proposal)) {
-                    return true;
-                }
-                earliestDeadline = Math.min(earliestDeadline, proposal.deadlineNanos());
-                return false;
-            });
-            removed.forEach(proposal -> proposal.answer(new Result.NotApplied(why)));
-        }
+        Predicate<PendingRequest> filter = proposal -> {
+            if (refused.test(proposal)) {
+                return true;
+            }
+            earliestDeadline = Math.min(earliestDeadline, proposal.deadlineNanos());
+            return false;
+        };
+        Stream.of(urgent.removeIf(filter), ordinary.removeIf(filter), costly.removeIf(filter))
+                .flatMap(List::stream)
+                .forEach(proposal -> proposal.answer(new Result.NotApplied(why)));
     }
 
     /** Refuses what clients wait for. */

@@ -32,11 +32,20 @@ public interface Replica {
 
     /**
      * As {@link #submit(Submission, Duration)} but does not wait. Submissions of one thread are proposed in the order of
-     * the calls if they have the same user, except that renewals and votes may overtake other commands.
+     * the calls if they have the same user, except that renewals and votes may overtake other commands, and that any
+     * command may overtake one that reads or changes many keys.
      *
      * @param answered called exactly once, on any thread, perhaps before this returns; must return at once
      */
     void submit(Submission submission, Duration timeout, Consumer<Result> answered);
+
+    /**
+     * The same for a client's request, whose answer counts against a limit. A command that is expected to have a large answer waits for that
+     * memory. If an answer is unexpectedly large and finds no memory, the result is {@link Result.Unknown}.
+     */
+    default void submit(Submission submission, Duration timeout, AnswerMemory memory, Consumer<Result> answered) {
+        submit(submission, timeout, answered);
+    }
 
     /**
      * A state that reflects everything acknowledged anywhere before this call, and at least {@code revisionMin}.

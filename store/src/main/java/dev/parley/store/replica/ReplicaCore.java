@@ -9,12 +9,14 @@ import dev.parley.store.log.ReplicatedLog;
 import dev.parley.store.proof.HistoryChain;
 import dev.parley.store.replica.Replica.Refusal;
 import dev.parley.store.replica.Replica.Result;
+import dev.parley.store.state.Recipients;
 import dev.parley.store.storage.DamagedTables;
 import dev.parley.store.storage.StateStore;
 import dev.parley.store.storage.StateStore.Position;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -65,7 +67,7 @@ final class ReplicaCore {
             SnapshotSource snapshots,
             Supplier<UUID> ids,
             long startNanos,
-            Applier.Machine machine,
+            Function<Recipients, Applier.Machine> machine,
             ReadBarriers barriers) {
         this.config = config;
         this.log = log;
@@ -81,7 +83,7 @@ final class ReplicaCore {
         int batchBytesMax = Math.min(config.pipeline().batchBytesMax(), log.entryBytesMax());
         sender = new BatchSender(queue, pipeline, barriers, latency, batchBytesMax);
         poller = new LogPoller(log);
-        applier = new Applier(store, machine);
+        applier = new Applier(store, machine.apply(pipeline));
         tail = new LogTail(log.id(), store.position().applied().value());
         changes = new ChangeHub(bounds.interestsMax(), store.position().revision());
         readAge = new ReadAge(startNanos);
@@ -256,6 +258,7 @@ final class ReplicaCore {
             case SessionPhase.CatchingUp ignored -> poller.poll(store.position());
             case SessionPhase.Present ignored -> {
                 readIndexes.request(nowNanos);
+                queue.releaseCostly();
                 sender.sendWhatIsDue(appliedIndex(), nowNanos, wallMillis);
                 poller.poll(store.position());
             }
@@ -461,7 +464,7 @@ final class ReplicaCore {
     /** Whether no request is under way whose deadline could pass. Whoever waits for a change does not count. */
     boolean isIdle() {
         return session.isPresent()
-                && queue.isEmpty()
+                && queue.isDrained()
                 && !pipeline.hasUnresolved()
                 && reads.waiting() == 0
                 && !shutdown.hasBegun();

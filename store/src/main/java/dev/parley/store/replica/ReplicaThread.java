@@ -73,14 +73,7 @@ final class ReplicaThread implements AutoCloseable {
         silentNanosMax = config.timing().lagMax().toNanos();
         log = parts.openLog().apply(inbox::offer);
         core = new ReplicaCore(
-                config,
-                log,
-                parts.store(),
-                this::fetch,
-                parts.ids(),
-                now(),
-                Applier.Machine.real(),
-                new ReadBarriers());
+                config, log, parts.store(), this::fetch, parts.ids(), now(), Applier.Machine::real, new ReadBarriers());
         store = parts.store();
         snapshots = parts.snapshots();
         parts.store().onDamage((directory, damage) -> inbox.addUnbounded(core -> core.onDamage(directory, damage)));

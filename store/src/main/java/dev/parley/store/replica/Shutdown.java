@@ -56,7 +56,7 @@ final class Shutdown {
             return;
         }
         if (reachable && nowNanos < deadlineNanos) {
-            if (!queue.isEmpty() || pipeline.hasUnresolved() || reads.isAwaitingBarrier()) {
+            if (!queue.isDrained() || pipeline.hasUnresolved() || reads.isAwaitingBarrier()) {
                 return;
             }
             if (!writerClosed) {

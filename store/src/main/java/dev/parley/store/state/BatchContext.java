@@ -38,7 +38,7 @@ final class BatchContext {
     private final String node;
     private final long atMillis;
     private final long writerMillis;
-    private final List<RevisionRecord> revisions = new ArrayList<>();
+    private final EntryRevisions revisions = new EntryRevisions();
     private long revision;
     private Optional<GuardIndex> guards;
     private Optional<Access.State> access;
@@ -285,7 +285,7 @@ final class BatchContext {
 
     /** The revisions made so far, in order. */
     List<RevisionRecord> revisions() {
-        return List.copyOf(revisions);
+        return revisions.in(unkept());
     }
 
     /** The revision the command makes, if it makes one. */

@@ -21,6 +21,7 @@ import dev.parley.store.command.LockCommand;
 import dev.parley.store.command.LogEntry;
 import dev.parley.store.command.MemberCommand;
 import dev.parley.store.command.Outcome;
+import dev.parley.store.command.OutcomeSize;
 import dev.parley.store.command.PlacementCommand;
 import dev.parley.store.command.ProcessCommand;
 import dev.parley.store.command.ProtectionCommand;
@@ -68,7 +69,7 @@ public final class StateMachine {
 
         /**
          * @param answers in the order of the batch's submissions
-         * @param revisions that the batch made, in order
+         * @param revisions that the batch made, in order; valid until the next entry is applied
          */
         record Batch(long writer, long number, List<Answer> answers, List<RevisionRecord> revisions)
                 implements Applied {}
@@ -83,8 +84,20 @@ public final class StateMachine {
         record UnknownWriter(long writer, long number) implements Applied {}
     }
 
-    /** @param revision of the store after the command */
-    public record Answer(Outcome outcome, long revision) {}
+    /**
+     * @param kept the outcome; empty if it was large and no {@linkplain Recipients recipient} claimed it
+     * @param revision of the store after the command
+     */
+    public record Answer(Optional<Outcome> kept, long revision) {
+        public Answer(Outcome outcome, long revision) {
+            this(Optional.of(outcome), revision);
+        }
+
+        /** @throws java.util.NoSuchElementException if the outcome was not kept */
+        public Outcome outcome() {
+            return kept.orElseThrow();
+        }
+    }
 
     /**
      * Applies the entry at {@code index}; {@code entryBytes} is what it takes in the log. Entries must come in the
@@ -97,6 +110,12 @@ public final class StateMachine {
 
     /** The same, and sooner when each entry of a log is applied with the same cache. */
     public static Applied apply(StateMap map, long index, int entryBytes, LogEntry entry, ApplyCache cache) {
+        return apply(map, index, entryBytes, entry, cache, Recipients.EVERYBODY);
+    }
+
+    /** The same in bounded memory, whatever the entry's commands read or change. */
+    public static Applied apply(
+            StateMap map, long index, int entryBytes, LogEntry entry, ApplyCache cache, Recipients recipients) {
         LogSize.add(map, index, entryBytes);
         return switch (entry) {
             case LogEntry.Open open -> {
@@ -105,13 +124,13 @@ public final class StateMachine {
             }
             case LogEntry.Batch batch ->
                 LogWriters.find(map, batch.writer())
-                        .map(writer -> applyInTurn(map, index, writer, batch, cache))
+                        .map(writer -> applyInTurn(map, index, writer, batch, cache, recipients))
                         .orElseGet(() -> new Applied.UnknownWriter(batch.writer(), batch.number()));
         };
     }
 
     private static Applied applyInTurn(
-            StateMap map, long index, Writer writer, LogEntry.Batch batch, ApplyCache cache) {
+            StateMap map, long index, Writer writer, LogEntry.Batch batch, ApplyCache cache, Recipients recipients) {
         long expected = writer.applied() + 1;
         if (batch.number() < expected) {
             return new Applied.Duplicate(writer.id(), batch.number());
@@ -125,7 +144,13 @@ public final class StateMachine {
                 map, index, writer.node(), ClusterClock.advance(map, batch.atMillis()), batch.atMillis(), cache);
         List<Answer> answers = new ArrayList<>(batch.submissions().size());
         for (Submission submission : batch.submissions()) {
-            answers.add(new Answer(answer(run, submission), run.revision()));
+            if (!answers.isEmpty()) {
+                map.betweenCommands();
+            }
+            Outcome outcome = answer(run, submission);
+            long bytes = OutcomeSize.of(outcome);
+            boolean isKept = bytes <= Recipients.SMALL_BYTES || recipients.claim(batch, answers.size(), bytes);
+            answers.add(new Answer(isKept ? Optional.of(outcome) : Optional.empty(), run.revision()));
         }
         run.end();
         return new Applied.Batch(writer.id(), batch.number(), List.copyOf(answers), run.revisions());

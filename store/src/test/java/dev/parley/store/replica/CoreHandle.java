@@ -38,7 +38,7 @@ public final class CoreHandle {
                 snapshots,
                 ids,
                 startNanos,
-                variant.machine(),
+                variant::machine,
                 variant.barriers());
     }
 
@@ -63,7 +63,12 @@ public final class CoreHandle {
     }
 
     public void submit(Submission submission, long deadlineNanos, Consumer<Result> whenKnown) {
-        core.submit(new PendingRequest(submission, EntryCodec.encodeSubmission(submission), deadlineNanos, whenKnown));
+        submit(submission, deadlineNanos, AnswerMemory.UNLIMITED, whenKnown);
+    }
+
+    void submit(Submission submission, long deadlineNanos, AnswerMemory memory, Consumer<Result> whenKnown) {
+        core.submit(new PendingRequest(
+                submission, EntryCodec.encodeSubmission(submission), deadlineNanos, memory, whenKnown));
         core.flush();
     }
 

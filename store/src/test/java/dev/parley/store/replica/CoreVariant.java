@@ -7,6 +7,7 @@ import dev.parley.store.log.FakeLogClient;
 import dev.parley.store.log.LogEvent;
 import dev.parley.store.log.LogIndex;
 import dev.parley.store.log.ReplicatedLog;
+import dev.parley.store.state.Recipients;
 import dev.parley.store.state.StateMachine;
 import dev.parley.store.state.StateMachine.Applied;
 import java.time.Duration;
@@ -54,7 +55,7 @@ public enum CoreVariant {
     }
 
     /** One for each start of a replica. */
-    Applier.Machine machine() {
+    Applier.Machine machine(Recipients recipients) {
         return switch (this) {
             case HIGH_WATER_MARK -> CoreVariant::applyAboveMark;
             case LEASES_BESIDE_THE_MAP -> beside("lease/");
@@ -63,7 +64,7 @@ public enum CoreVariant {
                     READ_JOINS_BATCH_IN_FLIGHT,
                     READ_SATISFIED_BY_EARLIER_COPY,
                     READ_SATISFIED_BY_EARLIER_READ_INDEX,
-                    NO_POLL -> Applier.Machine.real();
+                    NO_POLL -> Applier.Machine.real(recipients);
         };
     }
 

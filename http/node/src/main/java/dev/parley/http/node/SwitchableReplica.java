@@ -6,6 +6,7 @@ import dev.parley.store.command.Submission;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.log.LogTail;
+import dev.parley.store.replica.AnswerMemory;
 import dev.parley.store.replica.LocalReplica;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.StateStore;
@@ -188,7 +189,12 @@ final class SwitchableReplica implements Replica {
 
     @Override
     public void submit(Submission submission, Duration timeout, Consumer<Result> answered) {
-        behind().submit(submission, timeout, result -> {
+        submit(submission, timeout, AnswerMemory.UNLIMITED, answered);
+    }
+
+    @Override
+    public void submit(Submission submission, Duration timeout, AnswerMemory memory, Consumer<Result> answered) {
+        behind().submit(submission, timeout, memory, result -> {
             RefusalReason.of(result).ifPresent(refusals::add);
             answered.accept(result);
         });

@@ -3,6 +3,7 @@ package dev.parley.http.etcd;
 import com.google.protobuf.Message;
 import dev.parley.http.api.access.AccessControl;
 import dev.parley.http.api.access.CallersReplica;
+import dev.parley.http.message.HeapForAnswer;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.RequestLimits;
 import dev.parley.store.command.Command;
@@ -32,14 +33,14 @@ final class StateAccess {
     }
 
     /** The replica as the caller of one call may use it. */
-    Replica replica(CallScope scope) {
-        return new CallersReplica(replica, access, scope.caller());
+    CallersReplica replica(CallScope scope) {
+        return new CallersReplica(replica, access, scope.caller(), new HeapForAnswer(scope.heap()));
     }
 
     /** See {@link CallersReplica#cleanUp}. Waits for the result. */
     Result cleanUp(Command command, CallScope scope, Duration timeout) {
         CompletableFuture<Result> result = new CompletableFuture<>();
-        new CallersReplica(replica, access, scope.caller()).cleanUp(Submission.of(command), timeout, result::complete);
+        replica(scope).cleanUp(Submission.of(command), timeout, result::complete);
         return result.join();
     }
 

@@ -37,6 +37,9 @@ public final class HeapShare {
     /** A client that makes no progress for this long loses its memory to other requests. */
     static final Duration STALLED_AFTER = Duration.ofSeconds(3);
 
+    /** Messages that need no more than this do not queue behind larger ones, and may use half of the memory that those leave free. */
+    static final long SMALL_BYTES = 256 << 10;
+
     /** Connections never borrow the last part of the share, which holds two of the largest request bodies. */
     private static final long NOT_LENT_BYTES = 16 << 20;
 
@@ -136,6 +139,25 @@ public final class HeapShare {
             }
         }
 
+        /** Takes bytes from any thread, unless all parts would then exceed the limit by more than {@code excess}. */
+        boolean overdraw(long more, long excess) {
+            if (held.addAndGet(more) - excess > limit()) {
+                held.addAndGet(-more);
+                return false;
+            }
+            count(more);
+            return isStillOpen();
+        }
+
+        /** Another thread may not notice in time that the request is over, so what it has taken since is given back. */
+        private boolean isStillOpen() {
+            if (closed.get()) {
+                releaseAll();
+                return false;
+            }
+            return true;
+        }
+
         private void count(long more) {
             hasHeld = true;
             if (bytes.getAndAdd(more) == 0) {
@@ -179,11 +201,7 @@ public final class HeapShare {
                 @Override
                 public boolean take(long more) {
                     boolean taken = Part.this.take(more);
-                    if (closed.get()) {
-                        releaseAll();
-                        return false;
-                    }
-                    return taken;
+                    return isStillOpen() && taken;
                 }
 
                 @Override
@@ -304,6 +322,12 @@ public final class HeapShare {
     public long limit() {
         long lent = Math.max(0, connectionBytes.get() - connectionBudget);
         return bytesMax - lent;
+    }
+
+    /** How much must be free before something that can wait takes these bytes, so that it leaves room for requests that cannot. */
+    long withHeadroom(long bytes) {
+        long limit = limit();
+        return bytes > limit / 2 ? bytes : bytes + limit / (bytes <= SMALL_BYTES ? 8 : 4);
     }
 
     boolean isFree(long bytes) {

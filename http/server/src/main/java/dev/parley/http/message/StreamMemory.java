@@ -15,9 +15,6 @@ import java.util.function.LongSupplier;
 public final class StreamMemory {
     static final Duration WAIT_MAX = Duration.ofMinutes(1);
 
-    /** Messages that need no more than this do not queue behind larger ones, and may use half of the memory that those leave free. */
-    private static final long SMALL_BYTES = 256 << 10;
-
     /** Clients become stalled as time passes, without any event, so the first waiting stream polls. */
     private static final long FIRST_POLLS_NANOS = 10_000_000;
 
@@ -48,17 +45,13 @@ public final class StreamMemory {
             return true;
         }
         heap.release(awaited);
-        boolean isNext = bytes <= SMALL_BYTES || heap.share().waitingStreams.isEmpty();
-        if (isNext && heap.share().isFree(withHeadroom(bytes)) && heap.take(bytes)) {
+        boolean isNext =
+                bytes <= HeapShare.SMALL_BYTES || heap.share().waitingStreams.isEmpty();
+        if (isNext && heap.share().isFree(heap.share().withHeadroom(bytes)) && heap.take(bytes)) {
             return true;
         }
         lacking = bytes;
         return false;
-    }
-
-    private long withHeadroom(long bytes) {
-        long limit = heap.share().limit();
-        return bytes > limit / 2 ? bytes : bytes + limit / (bytes <= SMALL_BYTES ? 8 : 4);
     }
 
     /**
@@ -80,7 +73,7 @@ public final class StreamMemory {
                     throw HeapShare.full();
                 }
                 boolean isFirst = self.equals(queue.peek());
-                if (isFirst && heap.hasRoom(withHeadroom(bytes)) && heap.take(bytes)) {
+                if (isFirst && heap.hasRoom(heap.share().withHeadroom(bytes)) && heap.take(bytes)) {
                     reserved.addAndGet(bytes);
                     heap.share().servedStreams.incrementAndGet();
                     return true;

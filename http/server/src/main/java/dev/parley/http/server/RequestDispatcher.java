@@ -20,6 +20,7 @@ import dev.parley.http.audit.AuditClass;
 import dev.parley.http.audit.Trail;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Conditions;
+import dev.parley.http.message.HeapForAnswer;
 import dev.parley.http.message.PathKeys;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
@@ -202,7 +203,8 @@ final class RequestDispatcher {
                     request.chargeTo(caller.claimant());
                 }
             }
-            request.authenticated(caller, new CallersReplica(replica, access, caller));
+            request.authenticated(
+                    caller, new CallersReplica(replica, access, caller, new HeapForAnswer(request.heap())));
             if (request.hasFragment()) {
                 throw Problem.of(ProblemType.MALFORMED_PATH, "A # in a path must be encoded as %23.");
             }

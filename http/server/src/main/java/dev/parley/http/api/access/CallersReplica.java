@@ -17,6 +17,7 @@ import dev.parley.store.command.Submission;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.log.LogTail;
+import dev.parley.store.replica.AnswerMemory;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.DamagedTables;
 import dev.parley.store.storage.StateView;
@@ -30,8 +31,11 @@ import java.util.function.Consumer;
 /**
  * The replica as one request sees it: whatever is submitted is signed by the {@link Caller}, so that no resource has to think of
  * it, and what this node knows to be forbidden is refused before it takes room in the log.
+ *
+ * @param memory for the answers to the request's commands
  */
-public record CallersReplica(Replica replica, AccessControl access, Caller caller) implements Replica {
+public record CallersReplica(Replica replica, AccessControl access, Caller caller, AnswerMemory memory)
+        implements Replica {
     @Override
     public void submit(Submission submission, Duration timeout, Consumer<Result> asking) {
         if (submission.command() instanceof LockCommand.Abandon) {
@@ -51,7 +55,7 @@ public record CallersReplica(Replica replica, AccessControl access, Caller calle
      * if the caller has lost it, the node acts in its own name.
      */
     public void cleanUp(Submission submission, Duration timeout, Consumer<Result> answered) {
-        replica.submit(caller.sign(submission), timeout, result -> {
+        replica.submit(caller.sign(submission), timeout, memory, result -> {
             if (result instanceof Result.Decided decided && decided.outcome() instanceof Outcome.Denied) {
                 replica.submit(submission.by(Submission.OPERATOR), timeout, answered);
             } else {
@@ -64,13 +68,13 @@ public record CallersReplica(Replica replica, AccessControl access, Caller calle
     private void submitAsCaller(Submission submission, Duration timeout, Consumer<Result> asking) {
         boolean changesRights = changesRights(submission.command());
         if (!changesRights && access.isOff()) {
-            replica.submit(submission, timeout, withoutUser(asking));
+            replica.submit(submission, timeout, memory, withoutUser(asking));
             return;
         }
         Consumer<Result> answered = changesRights ? access.beforeNext(asking) : asking;
 
         if (caller == Caller.ANYBODY) {
-            replica.submit(submission, timeout, changesRights ? answered : withoutUser(answered));
+            replica.submit(submission, timeout, memory, changesRights ? answered : withoutUser(answered));
             return;
         }
         Optional<Result> refusal =
@@ -89,7 +93,7 @@ public record CallersReplica(Replica replica, AccessControl access, Caller calle
         if (refusal.isPresent()) {
             told.accept(refusal.get());
         } else {
-            replica.submit(located, timeout, told);
+            replica.submit(located, timeout, memory, told);
         }
     }
 
