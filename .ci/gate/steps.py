@@ -16,7 +16,7 @@ KEEP_GOING = r"-Dmaven.test.failure.ignore | awk '{ print; fflush() } /^\[ERROR\
 QUICK_SUITE = f"{SHORT_LIVED} ./parley consistency suite --quick"
 # The quick suite skips the runs that a machine cannot support, but the gate must not.
 NO_SKIPS = "2>&1 | awk '{ print; fflush() } /^Skipping / { skipped = 1 } END { exit skipped }'"
-PROCEDURES = f'{SHORT_LIVED} ./parley soak --only procedures --upgrade-from "$(.ci/build-release 7f7f2fdb)"'
+PROCEDURES = f'{SHORT_LIVED} ./parley soak --only procedures --upgrade-from "$(.ci/build-release c8ef7c8a)"'
 
 # The trial laptop includes ./mvnw verify on JDK 21, so it takes the place of the step tests.
 SHIFTS = {
@@ -79,7 +79,7 @@ def table(repetitions: bool) -> list[Step]:
              "nice -n 19 .ci/trials/kubelet/cluster install && nice -n 19 .ci/trials/kubelet/try --prepare", needs=("base-image",)),
         Step("lint", ALWAYS, "build", "lint", 60, "nice -n 19 .ci/lint/run", needs=("maven",)),
 
-        Step("released-jar", ON_DEMAND, "build", "maven", 15, ".ci/build-release 7f7f2fdb", needs=("maven",)),
+        Step("released-jar", ON_DEMAND, "build", "maven", 15, ".ci/build-release c8ef7c8a", needs=("maven",)),
         # The step program then finds the images' program, and does not train the JVM again.
         Step("images", ON_DEMAND, "build", "maven", 15,
              f".mvn/build/checkout program && {IMAGES_LOCK} sh -c 'docker/build --jar http/target/parley.jar --load 3s && docker/extract'",
@@ -141,7 +141,7 @@ def table(repetitions: bool) -> list[Step]:
         Step("restarts", WITH_ALL, "alone", "a", 30, f"{SHORT_LIVED} {PROGRAM} .ci/trials/restarts/try", needs=("program",)),
         Step("leaks", WITH_ALL, "alone", "a", 45, f"{PROGRAM} .ci/trials/leaks/try", needs=("program",)),
         Step("teams", WITH_ALL, "alone", "a", 20, f"{SHORT_LIVED} {PROGRAM} .ci/trials/teams/try", needs=("program",)),
-        Step("teams-upgrade", WITH_ALL, "alone", "a", 20, f"{SHORT_LIVED} {PROGRAM} .ci/trials/teams/try --upgrade-from 7f7f2fdb",
+        Step("teams-upgrade", WITH_ALL, "alone", "a", 20, f"{SHORT_LIVED} {PROGRAM} .ci/trials/teams/try --upgrade-from c8ef7c8a",
              needs=("program", "released-jar")),
         Step("aging", WITH_ALL, "alone", "a", 30, "./parley soak --only aging", needs=("jars",)),
         Step("release", WITH_ALL, "alone", "a", 30, ".ci/trials/release/try"),

@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2154,SC2034 # The script "try" sets $home, and reads $compose_program.
 # The upgrade from the last release and the way back, by the steps of "Holding the format level" in docs/operating/upgrade.md.
-release=7f7f2fdb release_level=21
+release=c8ef7c8a release_level=23
 
 # Writes through each node in turn while the file "writing" exists, and prints the number of each acknowledged write.
 write_keys() {

@@ -23,9 +23,7 @@ class Upgrade:
         self.program = program
         # A restart ends the watches, and these limits would only displace the responses that the trial follows.
         self.limits = {name: limit for name, limit in limits.items() if name not in ("watches", "large-responses", "large-values")}
-        self.upgraded: set[int] = set()
         self.writes: list[Write] = []
-        self.large_responses = 0
 
     async def run(self) -> None:
         await self.nodes.start(self.former)
@@ -48,9 +46,9 @@ class Upgrade:
         for node in NODES[:-1]:
             await self.step(node, looper, other, self.program)
 
-        remembered, written = await self.remembered_writes(), len(self.writes)
+        remembered, written = await self.remembered_writes(other), len(self.writes)
         await self.nodes.restart(NODES[-1], self.program)
-        await until("the new format level", lambda: self.has_shares(other))
+        await until("the new format level", lambda: self.is_above(former_level))
         require(not writer.done(), f"the writer has ended: {writer}")
         writer.cancel()
         # Until the level rose, each further write evicted about one older response of the same size.
@@ -60,7 +58,7 @@ class Upgrade:
         require(len(recent) > RESPONSES_MAX // 2, f"only {len(recent)} of {len(remembered)} responses are younger than ten minutes")
         lost = await self.send_all(other, recent)
         require(not lost, f"{lost} of {len(recent)} remembered responses were lost")
-        print(f"at the new level, all {len(recent)} responses were replayed, of {len(remembered)} that the former rule had kept")
+        print(f"at the new level, all {len(recent)} responses were replayed, of {len(remembered)} that the former level had kept")
 
         for name, limit in self.limits.items():
             if limit.calls or name in ("roles", "reviews"):
@@ -70,21 +68,19 @@ class Upgrade:
 
     async def step(self, node: int, looper: User, other: User, program: list[str], *flags: str) -> None:
         await self.nodes.restart(node, program, *flags)
-        self.upgraded = self.upgraded | {node} if program == self.program else self.upgraded - {node}
         await self.add_large_responses(looper, 1)
-        usage = ""
-        if self.upgraded:
-            # The digest omits remembered responses. If the nodes had evicted different ones, only some nodes would apply these retries.
-            oldest = len(self.writes) - len(await self.remembered_writes())
-            await self.send_all(other, self.writes[max(0, oldest - 100) : oldest + 100][::-1], connections=1)
-            gauges = await self.nodes.gauges(min(self.upgraded))
-            usage = f"; {gauges['remembered-responses']['used']} responses of {gauges['remembered-response-bytes']['used']} bytes"
+        # The digest omits remembered responses. If the nodes had evicted different ones, only some nodes would apply these retries.
+        oldest = len(self.writes) - len(await self.remembered_writes(other))
+        await self.send_all(other, self.writes[max(0, oldest - 100) : oldest + 100][::-1], connections=1)
+        gauges = await self.nodes.gauges(node)
+        usage = f"{gauges['remembered-responses']['used']} responses of {gauges['remembered-response-bytes']['used']} bytes"
         revision = await self.nodes.require_same_digest()
-        print(f"the members announce the levels {await self.announced_levels()}, and the digests agree at revision {revision}{usage}")
+        print(f"the members announce the levels {await self.announced_levels()}, and the digests agree at revision {revision}; {usage}")
 
-    async def remembered_writes(self) -> list[Write]:
-        """The writes whose responses the common order still holds, oldest first. Only an upgraded node has the gauge."""
-        count: int = (await self.nodes.gauges(min(self.upgraded)))["remembered-responses"]["used"] - self.large_responses
+    async def remembered_writes(self, user: User) -> list[Write]:
+        """The user's writes whose responses are still remembered, oldest first."""
+        holders = (await self.nodes.gauges(1))["remembered-responses"]["holders"]
+        count: int = next(holder["used"] for holder in holders if holder["user"] == user.name)
         self.writes.sort(key=lambda write: write.revision)
         return self.writes[-count:]
 
@@ -115,7 +111,7 @@ class Upgrade:
             await asyncio.sleep(0.1)
 
     async def add_large_responses(self, user: User, count: int) -> None:
-        self.large_responses += await fill(Limit(large_response, (), calls=count), [self.nodes.client(user, 1)])
+        await fill(Limit(large_response, (), calls=count), [self.nodes.client(user, 1)])
 
     async def fill(self, name: str, users: list[User]) -> int:
         taken = await fill(self.limits[name], clients_for(self.nodes, self.limits[name], users, 1))
@@ -125,9 +121,8 @@ class Upgrade:
     async def announced_levels(self) -> list[int]:
         return [member["format_level"] for member in (await self.nodes.get(1, f"members?all=true&{TIMEOUT}"))["members"]]
 
-    async def has_shares(self, user: User) -> bool:
-        """Responses have holders only from the new level on."""
-        return any(holder["user"] == user.name for holder in (await self.nodes.gauges(1))["remembered-responses"].get("holders", []))
+    async def is_above(self, level: int) -> bool:
+        return min(await self.announced_levels()) > level
 
     async def have_same_members(self) -> bool:
         return len({len((await self.nodes.get(node, f"groups/{self.nodes.root.name}"))["members"]) for node in NODES}) == 1

@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154 # run-cases sets the variables
-# Releases that begin otherwise than with today's chart alone: with the charts of versions 1.1 and 1.4, and as a dependency of another chart.
+# Releases that begin otherwise than with today's chart alone: with the charts of versions 1.1 and 1.5, and as a dependency of another chart.
 
 compaction_ages() {
   kubectl get pods --selector app=parley -o 'jsonpath={.items[*].spec.containers[0].env[?(@.name == "PARLEY_COMPACTION_AGE")].value}'
@@ -30,13 +30,13 @@ images_and_levels() {
 
 # These are the steps of "Holding the format level" in docs/operating/upgrade.md.
 hold_the_level_and_go_back() {
-  local old=parley:7f7f2fdb new=parley:${PARLEY_TAG:-latest} newest
+  local old=parley:c8ef7c8a new=parley:${PARLEY_TAG:-latest} newest
   local upgrade=(helm upgrade parley "$root/docker/chart" --set "image.tag=${new#*:}" --wait --timeout 10m --hide-notes)
   newest=$(parley --version | sed -n 's/^format level //p')
-  git -C "$root" archive 7f7f2fdb docker/chart | tar -x && echo '{image: {tag: 7f7f2fdb}}' >values.yaml \
+  git -C "$root" archive c8ef7c8a docker/chart | tar -x && echo '{image: {tag: c8ef7c8a}}' >values.yaml \
     && manual docker/README.md Install && manual docker/README.md Connect && manual docker/README.md 'Store a secret' && start_writes \
-    && "${upgrade[@]}" --set settings.cluster.format-level-max=21 && prints "$new $new $new 21 21 21" images_and_levels \
-    && helm rollback parley 1 --wait --timeout 10m && prints "$old $old $old 21 21 21" images_and_levels \
+    && "${upgrade[@]}" --set settings.cluster.format-level-max=23 && prints "$new $new $new 23 23 23" images_and_levels \
+    && helm rollback parley 1 --wait --timeout 10m && prints "$old $old $old 23 23 23" images_and_levels \
     && "${upgrade[@]}" && prints "$new $new $new $newest $newest $newest" images_and_levels \
     && stop_writes 3 && prints '3 3 3' membership && prints hunter2 stored_secret
 }

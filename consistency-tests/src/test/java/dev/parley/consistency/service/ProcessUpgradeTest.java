@@ -65,6 +65,12 @@ class ProcessUpgradeTest {
     Path directory;
 
     @Test
+    void processesOfVersion15KeepWorkingWithTheirPermissions() throws IOException {
+        upgrade(builtJar("c8ef7c8a"), 23, true);
+    }
+
+    @Test
+    @Tag("exhaustive")
     void processesOfVersion14KeepWorkingWithTheirPermissions() throws IOException {
         upgrade(builtJar("7f7f2fdb"), 21, true);
     }

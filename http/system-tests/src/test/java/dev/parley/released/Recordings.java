@@ -11,9 +11,12 @@ import java.util.Optional;
 
 /** Reads the recordings of releases with their corrections, and writes those of a new release. */
 final class Recordings {
-    /** Oldest first. */
-    static final List<String> RELEASES =
-            List.of("e7c9db6", "7c754ca1", "cdb01ceb", "d2b292a0", "d8884408", "1ddae56f", "157ce3aa", "7f7f2fdb");
+    /** The releases whose data is recorded, oldest first. */
+    static final List<String> RELEASES = List.of(
+            "e7c9db6", "7c754ca1", "cdb01ceb", "d2b292a0", "d8884408", "1ddae56f", "157ce3aa", "7f7f2fdb", "c8ef7c8a");
+
+    /** The releases whose commands and interfaces are recorded too: those up to version 1.4. */
+    static final List<String> WITH_INTERFACES = RELEASES.subList(0, RELEASES.indexOf("7f7f2fdb") + 1);
 
     static final Path FOLDER = Path.of("src/test/resources/released");
     static final Corrections CORRECTIONS = Corrections.read(FOLDER.resolve("corrections.txt"));
@@ -38,7 +41,7 @@ final class Recordings {
 
     /** The lines of a list, such as that of the commands, of which each release's folder has the part that the release added. */
     static List<String> list(String name) {
-        return list(name, RELEASES);
+        return list(name, WITH_INTERFACES);
     }
 
     private static List<String> list(String name, List<String> releases) {
@@ -62,7 +65,7 @@ final class Recordings {
     static void addToList(String name, Collection<String> lines) throws IOException {
         String release = releaseToRecord().orElseThrow();
         List<String> added = new ArrayList<>(lines);
-        added.removeAll(list(name, RELEASES.subList(0, RELEASES.indexOf(release))));
+        added.removeAll(list(name, WITH_INTERFACES.subList(0, WITH_INTERFACES.indexOf(release))));
         if (!added.isEmpty()) {
             Files.write(FOLDER.resolve(release).resolve(name), added);
         }

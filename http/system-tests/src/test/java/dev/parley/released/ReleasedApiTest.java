@@ -7,6 +7,7 @@ import dev.parley.released.ReleasedApiReplay.Routes;
 import dev.parley.released.ReleasedApiStory.Paragraph;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Holds this build to what the released one answers. The stories in src/test/resources/released/api have the requests and the
- * answers; the README there says how to read them, and how they are written anew for the next release.
+ * answers; the README there says how to read them.
  */
 @Tag("extended")
 final class ReleasedApiTest {
@@ -35,7 +36,8 @@ final class ReleasedApiTest {
 
     /** Each folder is replayed on a node of its own, because its last story drains the node. */
     private static final List<Path> FOLDERS = Stream.concat(
-                    Stream.of(STORIES), Recordings.RELEASES.stream().skip(1).map(STORIES::resolve))
+                    Stream.of(STORIES),
+                    Recordings.WITH_INTERFACES.stream().skip(1).map(STORIES::resolve))
             .toList();
 
     /** An operation in the OpenAPI description. */
@@ -69,12 +71,22 @@ final class ReleasedApiTest {
     @Test
     void everyReleasedOperationIsInAStory() throws IOException {
         Set<String> released = OPERATION
-                .matcher(ReleasedDataFixture.of(Recordings.RELEASES.getLast()).resource("openapi/operations.yaml"))
+                .matcher(releasedOperations())
                 .results()
                 .map(operation -> operation.group(1))
                 .collect(Collectors.toSet());
         assertTrue(released.contains("PUT /v1/kv/<key>"), "the description was not understood");
         assertEquals(Set.of(), without(released, ANSWERED), "released, but in no story");
+    }
+
+    private static String releasedOperations() throws IOException {
+        String file = Recordings.WITH_INTERFACES.getLast() + ":http/server/src/main/resources/openapi/operations.yaml";
+        Process git = new ProcessBuilder("git", "show", file)
+                .redirectErrorStream(true)
+                .start();
+        String output = git.inputReader(StandardCharsets.UTF_8).lines().collect(Collectors.joining("\n"));
+        assertEquals(0, git.onExit().join().exitValue(), output);
+        return output;
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a released build answered about its own data: a line of JSON for each request, with the members of the answer that may
@@ -129,8 +130,11 @@ final class ReleasedDataAnswers {
 
     private static ReleasedDataClient.Answer ask(ReleasedDataClient node, JsonNode exchange) {
         String[] request = exchange.path("request").asText().split(" ", 2);
-        String header = exchange.path("header").asText();
-        String[] headers = header.isEmpty() ? new String[0] : header.split(": ", 2);
+        String[] headers = exchange.path("header")
+                .asText()
+                .lines()
+                .flatMap(header -> Stream.of(header.split(": ", 2)))
+                .toArray(String[]::new);
         String body = exchange.path("body").asText();
         return body.isEmpty()
                 ? node.send(request[0], request[1], headers)

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -27,15 +26,16 @@ record ReleasedDataFixture(Path folder) {
     }
 
     /**
-     * The newest release. Exhaustive runs add version 1.3, which was the last one without serializable changes and with the former formats
-     * of the chat.
+     * The newest release. Exhaustive runs add version 1.4, the last one without shares of limits, and version 1.3, the last one without
+     * serializable changes and with the former formats of the chat.
      */
     static Stream<Named<ReleasedDataFixture>> recent() {
         return all().filter(release -> release.getPayload().isRecent());
     }
 
     boolean isRecent() {
-        return folder.endsWith(Recordings.RELEASES.getLast()) || Tier.isExhaustive() && folder.endsWith("157ce3aa");
+        return folder.endsWith(Recordings.RELEASES.getLast())
+                || (Tier.isExhaustive() && Stream.of("157ce3aa", "7f7f2fdb").anyMatch(folder::endsWith));
     }
 
     static ReleasedDataFixture of(String release) {
@@ -79,14 +79,6 @@ record ReleasedDataFixture(Path folder) {
                     .anyMatch(name -> name.startsWith("dev/parley/") || name.startsWith("org/apache/zookeeper/"));
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
-        }
-    }
-
-    /** A text file from the program of the release. */
-    String resource(String name) throws IOException {
-        Path program = Path.of(classPath().split(File.pathSeparator, 2)[0]);
-        try (var jar = FileSystems.newFileSystem(program)) {
-            return Files.readString(jar.getPath(name));
         }
     }
 

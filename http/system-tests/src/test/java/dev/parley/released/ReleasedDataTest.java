@@ -7,7 +7,9 @@ import dev.parley.http.TestPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,9 +27,11 @@ final class ReleasedDataTest {
         return ReleasedDataNode.start(ReleasedDataNode.today(), port, directory.resolve("printed"), arguments);
     }
 
-    private ReleasedDataNode dev(ReleasedDataFixture release, Path data) {
-        return parley(release.withSettings(
-                "dev", "--port", Integer.toString(port), "--data", data.toString(), "--logging.file=-"));
+    private ReleasedDataNode dev(ReleasedDataFixture release, Path data, String... flags) {
+        Stream<String> command =
+                Stream.of("dev", "--port", Integer.toString(port), "--data", data.toString(), "--logging.file=-");
+        return parley(
+                release.withSettings(Stream.concat(command, Stream.of(flags)).toArray(String[]::new)));
     }
 
     /** The node was killed while part of its state was in ZooKeeper's log alone. */
@@ -49,6 +53,60 @@ final class ReleasedDataTest {
                 ReleasedDataTeams.assertReviewCompletes(node);
             }
         }
+    }
+
+    /**
+     * Version 1.5 has filled every limit that evicts, and its evictions are only in ZooKeeper's log. Level 24 evicts in another order, so
+     * the node first holds level 23, and must evict what the release did. The new level then takes over the full limits.
+     */
+    @Test
+    void theEvictionsOfVersion15AreReplayedByItsRules() {
+        ReleasedDataFixture release = ReleasedDataFixture.of("c8ef7c8a");
+        ReleasedDataFixture full = ReleasedDataFixture.of("c8ef7c8a/full-limits");
+        Path data = directory.resolve("data");
+        full.unpackData(data);
+        try (ReleasedDataNode process = dev(release, data, "--cluster.format-level-max=23")) {
+            full.dataAnswers().assertSame(process.ready(), "a node that holds level 23");
+        }
+        try (ReleasedDataNode process = dev(release, data)) {
+            ReleasedDataClient node = process.ready();
+            ReleasedDataNode.await(
+                    "new format level",
+                    () -> node.get("/v1/members").at("/members/0/format_level").asInt() > 23);
+            full.dataAnswers().lasting().assertSame(node, "a node at today's level");
+            for (String mode : new String[] {"enforce", "observe"}) {
+                assertFullLimitsMakeRoom(node, mode);
+            }
+            assertScrubMatches(node);
+        }
+    }
+
+    /** Adds a report and a large remembered response, each of which must evict an item of the release. */
+    private static void assertFullLimitsMakeRoom(ReleasedDataClient node, String mode) {
+        String[] user = ReleasedDataPermissions.as("lea");
+        assertEquals(
+                204,
+                node.sendJson("PUT", "/v1/access", "{\"mode\":\"" + mode + "\"}", user)
+                        .status());
+        String report = """
+                {"client":"%s","prefix":"pool/","revision":1,"status":"applied"}""".formatted(mode);
+        assertEquals(201, node.sendJson("POST", "/v1/config-acks", report, user).status());
+        assertEquals(
+                1,
+                node.send("GET", "/v1/config-acks?client=" + mode, user)
+                        .json()
+                        .path("items")
+                        .size());
+
+        String txn = """
+                {"success":[{"put":{"key":"once/%s","value":"1"}},{"get":{"key":"large"}}]}""".formatted(mode);
+        String[] headers = {user[0], user[1], "Idempotency-Key", mode};
+        var first = node.sendJson("POST", "/v1/txn", txn, headers);
+        assertEquals(200, first.status(), first.body());
+        assertEquals(
+                first.json().path("revision"),
+                node.sendJson("POST", "/v1/txn", txn, headers).json().path("revision"),
+                "the revision of a repeated request");
     }
 
     /** What a restore drops by design is not among the answers, which the release gave after a restore, too. */
@@ -80,7 +138,7 @@ final class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"cdb01ceb", "d2b292a0", "d8884408", "1ddae56f", "157ce3aa", "7f7f2fdb"})
+    @ValueSource(strings = {"cdb01ceb", "d2b292a0", "d8884408", "1ddae56f", "157ce3aa", "7f7f2fdb", "c8ef7c8a"})
     void aContinuousBackupIsRestoredWithItsLogEntries(String name) {
         ReleasedDataFixture release = ReleasedDataFixture.of(name);
         Path data = directory.resolve("data");
@@ -95,7 +153,8 @@ final class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"7c754ca1", "cdb01ceb", "d2b292a0", "d8884408", "1ddae56f", "157ce3aa", "7f7f2fdb"})
+    @ValueSource(
+            strings = {"7c754ca1", "cdb01ceb", "d2b292a0", "d8884408", "1ddae56f", "157ce3aa", "7f7f2fdb", "c8ef7c8a"})
     void anEncryptedBackupIsRestored(String release) {
         Path folder = ReleasedDataFixture.of(release).folder();
         try (ReleasedDataNode restore = parley(
@@ -159,6 +218,10 @@ final class ReleasedDataTest {
         String lease = node.get("/v1/leases").at("/items/0/id").asText();
         assertEquals(
                 200, node.send("POST", "/v1/leases/" + lease + ":keepalive").status());
+        assertScrubMatches(node);
+    }
+
+    private static void assertScrubMatches(ReleasedDataClient node) {
         assertEquals(202, node.send("POST", "/v1/scrub").status());
         ReleasedDataNode.await(
                 "end of the scrub", () -> !node.get("/v1/scrub").path("running").asBoolean());

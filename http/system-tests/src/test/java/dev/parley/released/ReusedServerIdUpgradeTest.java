@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** After a restore, version 1.4 gives a promoted node the server id of a lost founder. Such a cluster is upgraded under writes. */
 @Tag("extended")
+@Tag("exhaustive")
 final class ReusedServerIdUpgradeTest {
     private static final ReleasedDataFixture BACKUP = ReleasedDataFixture.of("157ce3aa");
     private static final int LOST_FOUNDER = 4;
