@@ -3,6 +3,7 @@ package dev.parley.store.backup;
 import dev.parley.store.log.LogEvent.StoredEntry;
 import dev.parley.store.log.ReplicaFault;
 import dev.parley.store.replica.Applier;
+import dev.parley.store.replica.EntryFailure;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.table.TableConfig;
@@ -69,9 +70,15 @@ public final class OfflineTables {
         }
     }
 
-    /** @throws StoreFailure if the entry cannot be applied */
+    /** @throws StoreFailure if the entry cannot be applied; if the entry has thrown, the cause is an {@link EntryFailure} */
     public static Applier.Step.Done apply(Applier applier, StoredEntry entry) {
-        return switch (applier.apply(entry)) {
+        Applier.Step step;
+        try {
+            step = applier.apply(entry);
+        } catch (EntryFailure failure) {
+            throw new StoreFailure("cannot replay the log: " + failure.getMessage(), failure);
+        }
+        return switch (step) {
             case Applier.Step.Done done -> done;
             case Applier.Step.Impossible(ReplicaFault problem, String detail) ->
                 throw new StoreFailure("cannot replay the log (" + problem + "): " + detail);

@@ -38,6 +38,10 @@ public final class EntryFailure extends RuntimeException {
         return index;
     }
 
+    public boolean isOutOfMemory() {
+        return outOfMemory;
+    }
+
     /** What the operator of the node should do. */
     public String remedy() {
         return outOfMemory

@@ -6,10 +6,13 @@ import dev.parley.store.log.LogEvent.StoredEntry;
 import dev.parley.store.log.LogIndex;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.UUID;
 
-/** One log, as far as the directory of a stopped embedded server holds it. */
+/** One log, as far as the directory of a stopped server holds it. */
 public final class StoredLog {
 
     private final StoredTree tree;
@@ -32,13 +35,23 @@ public final class StoredLog {
      */
     public static Optional<StoredLog> in(Path dataDir, UUID log) throws IOException {
         StoredTree tree = StoredTree.load(dataDir);
-        // In an embedded ensemble, a cluster's znode is two levels below the root.
-        return tree.children("/").stream()
-                .flatMap(top -> tree.children("/" + top).stream().map(cluster -> "/" + top + "/" + cluster))
-                .map(cluster -> new LogPaths(cluster + "/log", log))
-                .filter(paths -> tree.get(paths.root()).isPresent())
-                .findFirst()
-                .map(paths -> new StoredLog(tree, paths));
+        // In an external ensemble, a cluster's znode may lie at any depth.
+        Queue<String> candidates = new ArrayDeque<>(childrenOf(tree, ""));
+        while (!candidates.isEmpty()) {
+            String cluster = candidates.remove();
+            var paths = new LogPaths(cluster + "/log", log);
+            if (tree.get(paths.root()).isPresent()) {
+                return Optional.of(new StoredLog(tree, paths));
+            }
+            candidates.addAll(childrenOf(tree, cluster));
+        }
+        return Optional.empty();
+    }
+
+    private static List<String> childrenOf(StoredTree tree, String path) {
+        return tree.children(path.isEmpty() ? "/" : path).stream()
+                .map(child -> path + "/" + child)
+                .toList();
     }
 
     private void learn(long segment) {

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -21,8 +22,8 @@ import picocli.CommandLine.Option;
         name = "recover",
         description = "Rebuilds a cluster from the data directory of one stopped node. The node becomes a"
                 + " single-node cluster with all writes that are on its disk. Use this command if a"
-                + " majority of the voters or ZooKeeper's data is permanently lost, or to move to another"
-                + " ZooKeeper ensemble.")
+                + " majority of the voters or ZooKeeper's data is permanently lost, if a log entry halts the"
+                + " nodes, or to move to another ZooKeeper ensemble.")
 public final class RecoverCommand extends PrintingCommand {
     @Option(
             names = "--new-log",
@@ -37,14 +38,27 @@ public final class RecoverCommand extends PrintingCommand {
             description = "The data directory of the most up-to-date node.")
     Path data = Path.of("");
 
+    @Option(
+            names = "--before-entry",
+            paramLabel = "<index>",
+            description = "The log entry that halts the nodes, as their last message names it. This entry and all"
+                    + " later ones are dropped. The command refuses an entry that it can apply.")
+    Optional<Long> beforeEntry = Optional.empty();
+
     @Mixin
     AboveOption above = new AboveOption();
 
     @Override
     public void run() {
+        OptionalLong haltingEntry = beforeEntry.map(OptionalLong::of).orElse(OptionalLong.empty());
+        if (haltingEntry.orElse(1) < 1) {
+            throw new CommandFailure(
+                    ExitCode.USAGE,
+                    "--before-entry must be the index of a log entry, but was " + haltingEntry.getAsLong());
+        }
         try {
             NodeEnvironment environment = NodeEnvironment.real();
-            var recovered = SurvivorRecovery.run(data, above.floor(environment), environment);
+            var recovered = SurvivorRecovery.run(data, above.floor(environment), haltingEntry, environment);
             ObjectNode result = Endpoint.JSON
                     .createObjectNode()
                     .put("log", recovered.log().toString())
@@ -54,6 +68,9 @@ public final class RecoverCommand extends PrintingCommand {
                     .put("confirmed_revision", recovered.confirmedRevision())
                     .put("replayed_entries", recovered.replayedEntries().orElse(0))
                     .put("first_revision", recovered.jump().to());
+            recovered.dropped().ifPresent(dropped -> result.put("first_dropped_entry", dropped.first())
+                    .put("last_dropped_entry", dropped.last())
+                    .put("failure", dropped.failure()));
             AboveOption.warning(recovered.jump()).ifPresent(warning -> warn(result, warning));
             print(result, describe(recovered));
         } catch (StartFailure failure) {
@@ -63,6 +80,11 @@ public final class RecoverCommand extends PrintingCommand {
 
     private static List<String> describe(SurvivorRecovery.Recovered recovered) {
         List<String> lines = new ArrayList<>();
+        recovered.dropped().ifPresent(dropped -> {
+            lines.add(dropped.failure());
+            lines.add("dropped the entries " + dropped.first() + " to " + dropped.last() + " with all their writes;"
+                    + " a node that halted at entry " + dropped.first() + " has acknowledged none of them");
+        });
         lines.add("log " + recovered.former() + " is replaced by " + recovered.log() + ", which starts after entry "
                 + recovered.appliedIndex() + " at revision " + recovered.revision());
         lines.add(sources(recovered.replayedEntries()) + "; the last revision is " + recovered.revision()

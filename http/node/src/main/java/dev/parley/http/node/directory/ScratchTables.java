@@ -37,6 +37,11 @@ public final class ScratchTables implements AutoCloseable {
         replay.applyTo(tables, nanos);
     }
 
+    void load(Path source, UnappliedEntries entries) throws IOException {
+        TableMigration.copy(source, tables);
+        entries.applyTo(tables, nanos);
+    }
+
     /** Loads the same writes that a recovery would keep. The directory may also hold tables alone. */
     public void loadDirectory(Path directory) throws IOException {
         boolean isOfNode = Files.isDirectory(directory.resolve("tables"));

@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 
@@ -43,6 +44,7 @@ public final class SurvivorRecovery {
      * @param revision the last revision that was kept of the old history
      * @param confirmedRevision the last revision that this node has seen committed
      * @param replayedEntries how many entries only ZooKeeper's directory had; empty if it has no copy of the log
+     * @param dropped empty if every entry was kept
      */
     public record Recovered(
             UUID former,
@@ -51,26 +53,41 @@ public final class SurvivorRecovery {
             long revision,
             long confirmedRevision,
             RevisionFloor.Jump jump,
-            Optional<Integer> replayedEntries) {}
+            Optional<Integer> replayedEntries,
+            Optional<DroppedEntries> dropped) {}
 
     /** Recovers with the environment's clock as the only bound for the lost revisions. */
     public static Recovered run(Path data, NodeEnvironment environment) {
         return run(data, new RevisionFloor(0, environment.epochMillis().getAsLong()), environment);
     }
 
-    /** @throws StartFailure if the node runs, has no tables that follow a log, or holds entries that cannot be applied */
+    /** Recovers with every entry that the directory holds. */
     public static Recovered run(Path data, RevisionFloor floor, NodeEnvironment environment) {
+        return run(data, floor, OptionalLong.empty(), environment);
+    }
+
+    /**
+     * @param haltingEntry the index of an entry that cannot be applied; it is dropped with all later entries
+     * @throws StartFailure if the node runs, has no tables that follow a log, or the halting entry is not the first that cannot be applied
+     */
+    public static Recovered run(
+            Path data, RevisionFloor floor, OptionalLong haltingEntry, NodeEnvironment environment) {
         if (!Files.isDirectory(data.resolve("identity"))) {
             throw new StartFailure(data + " is not the data directory of a node");
         }
         try (NodeDirectory directory = NodeDirectory.open(data, Set.of(OfflineTool.RECOVER))) {
-            return recover(directory, floor, environment);
-        } catch (IOException | UncheckedIOException | StoreFailure failure) {
+            return recover(directory, floor, haltingEntry, environment);
+        } catch (StoreFailure failure) {
+            throw DroppedEntries.causeOf(failure)
+                    .map(ofEntry -> new StartFailure(DroppedEntries.advice(ofEntry), failure))
+                    .orElseGet(() -> OfflineTool.RECOVER.failure(data, failure));
+        } catch (IOException | UncheckedIOException failure) {
             throw OfflineTool.RECOVER.failure(data, failure);
         }
     }
 
-    private static Recovered recover(NodeDirectory directory, RevisionFloor floor, NodeEnvironment environment)
+    private static Recovered recover(
+            NodeDirectory directory, RevisionFloor floor, OptionalLong haltingEntry, NodeEnvironment environment)
             throws IOException {
         Path tables = directory.tables();
         if (!Files.isDirectory(tables)) {
@@ -82,10 +99,18 @@ public final class SurvivorRecovery {
                 .orElseThrow(
                         () -> new StartFailure("the tables in " + tables + " do not belong to a cluster's log yet"));
         Optional<UnappliedEntries> unapplied = UnappliedEntries.read(directory.zookeeper(), tables);
+        Optional<DroppedEntries> dropped = haltingEntry.isPresent()
+                ? DroppedEntries.from(
+                        haltingEntry.getAsLong(), directory, before.position(), unapplied, environment.nanos())
+                : Optional.empty();
+        long end = haltingEntry.orElse(Long.MAX_VALUE);
+        Optional<UnappliedEntries> kept = unapplied.map(entries -> entries.before(end));
+        Optional<UnappliedEntries> committed = CommitMark.read(directory)
+                .filter(mark -> mark.log().equals(former))
+                .flatMap(mark -> unapplied.map(entries -> entries.upTo(mark).before(end)));
 
-        OfflineTool.RECOVER.begin(directory);
-        long confirmed = applyCommitted(directory, former, unapplied, environment);
-        unapplied.ifPresent(entries -> entries.applyTo(tables, environment.nanos()));
+        long confirmed = begin(directory, former, committed, environment);
+        kept.ifPresent(entries -> entries.applyTo(tables, environment.nanos()));
         UUID log = environment.ids().get();
         Recovered recovered = OfflineTables.read(tables, state -> {
             RevisionFloor.Jump jump = floor.jumpFrom(state);
@@ -97,7 +122,8 @@ public final class SurvivorRecovery {
                     gap.before(),
                     gap.confirmed(),
                     jump,
-                    unapplied.map(found -> found.entries().size()));
+                    kept.map(found -> found.entries().size()),
+                    dropped);
         });
         // Once the tables follow the new log, a second attempt could no longer find out which log they followed.
         directory.identity().rememberFormerLog(former.toString());
@@ -114,19 +140,32 @@ public final class SurvivorRecovery {
         return recovered;
     }
 
-    /** Applies the entries that the node has seen committed, and returns the revision after them. */
+    /** Marks the directory, applies the entries that the node has seen committed, and returns the revision after them. */
+    private static long begin(
+            NodeDirectory directory, UUID log, Optional<UnappliedEntries> committed, NodeEnvironment environment)
+            throws IOException {
+        boolean isFirstAttempt = !OfflineTool.RECOVER.isUnfinishedIn(directory.path());
+        OfflineTool.RECOVER.begin(directory);
+        try {
+            return applyCommitted(directory, log, committed, environment);
+        } catch (StoreFailure failure) {
+            // A start of the node would apply the same entries, so the operator can still choose another remedy.
+            if (isFirstAttempt && DroppedEntries.causeOf(failure).isPresent()) {
+                OfflineTool.RECOVER.finish(directory);
+            }
+            throw failure;
+        }
+    }
+
     private static long applyCommitted(
-            NodeDirectory directory, UUID log, Optional<UnappliedEntries> unapplied, NodeEnvironment environment)
+            NodeDirectory directory, UUID log, Optional<UnappliedEntries> committed, NodeEnvironment environment)
             throws IOException {
         // After an interrupted attempt, the tables may hold unconfirmed entries too.
         Optional<Long> known = directory.identity().confirmedRevision(log);
         if (known.isPresent()) {
             return known.get();
         }
-        CommitMark.read(directory)
-                .filter(mark -> mark.log().equals(log))
-                .flatMap(mark -> unapplied.map(entries -> entries.upTo(mark)))
-                .ifPresent(committed -> committed.applyTo(directory.tables(), environment.nanos()));
+        committed.ifPresent(entries -> entries.applyTo(directory.tables(), environment.nanos()));
         long revision = TableMigration.inspect(directory.tables()).position().revision();
         directory.identity().rememberConfirmedRevision(log, revision);
         return revision;

@@ -90,6 +90,12 @@ record UnappliedEntries(List<StoredEntry> entries) {
         return new UnappliedEntries(prefix.isEmpty() || mark.covers(prefix.getLast()) ? prefix : List.of());
     }
 
+    UnappliedEntries before(long index) {
+        return new UnappliedEntries(entries.stream()
+                .takeWhile(entry -> entry.index().value() < index)
+                .toList());
+    }
+
     /** Applies the entries that the tables still lack, and makes them durable. Returns the newest of them, for continuous backups. */
     LogPage applyTo(TableStore store, LongSupplier nanos) {
         long applied = store.position().applied().value();
