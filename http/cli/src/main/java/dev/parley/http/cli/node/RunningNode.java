@@ -56,6 +56,8 @@ final class RunningNode {
             StartSpace.await(config.dataDirectory(), terminal.err());
             return config;
         });
+        // Before the node, which may replay log entries while it opens.
+        HeapWatch.start();
         try {
             var running = new RunningNode(config);
             Runtime.getRuntime().addShutdownHook(new Thread(running::stop, "stop"));

@@ -18,7 +18,7 @@ public final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEve
     private static final long BYTES_MAX = 1 << 20;
 
     /** A process that ends must not wait long for a stalled log, because other nodes may be about to take over its work. */
-    private static final Duration FLUSH_TIMEOUT = Duration.ofMillis(500);
+    static final Duration FLUSH_TIMEOUT = Duration.ofMillis(500);
 
     /** The appender that was started last. Logging is configured for the whole process. */
     private static volatile Optional<QueuedAppender> current = Optional.empty();
@@ -43,7 +43,11 @@ public final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEve
 
     /** Writes the lines that are still queued. Code that halts the process must call this first. */
     public static void flush() {
-        current.ifPresent(appender -> appender.queue.flush(FLUSH_TIMEOUT));
+        flush(FLUSH_TIMEOUT);
+    }
+
+    static void flush(Duration timeout) {
+        current.ifPresent(appender -> appender.queue.flush(timeout));
     }
 
     public static long droppedLines() {
