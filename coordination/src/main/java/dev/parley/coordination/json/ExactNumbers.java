@@ -2,6 +2,7 @@ package dev.parley.coordination.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.io.IOContext;
@@ -40,7 +41,11 @@ public final class ExactNumbers extends JsonFactory {
 
         @Override
         public BigDecimal getDecimalValue() throws IOException {
-            return hasToken(JsonToken.VALUE_NUMBER_FLOAT) ? new Written(getText()) : super.getDecimalValue();
+            try {
+                return hasToken(JsonToken.VALUE_NUMBER_FLOAT) ? new Written(getText()) : super.getDecimalValue();
+            } catch (NumberFormatException beyondInt) {
+                throw new JsonParseException(this, "Malformed numeric value: the exponent is out of range", beyondInt);
+            }
         }
     }
 

@@ -1,8 +1,10 @@
 package dev.parley.coordination.json;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParseException;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +12,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ExactNumbersTest {
+    @ParameterizedTest
+    @ValueSource(strings = {"1e9999999999", "[-1E-9999999999]", "{\"a\":0.1e-2147483647}"})
+    void anExponentOutOfRangeIsMalformedJson(String json) {
+        var mapper = ExactNumbers.mapper(new JsonFactory()).build();
+        assertEquals(
+                "Malformed numeric value: the exponent is out of range",
+                assertThrows(JsonParseException.class, () -> mapper.readTree(json))
+                        .getOriginalMessage());
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -59,8 +59,6 @@ final class JsonFile {
                 return reading.from(parser);
             } catch (JsonProcessingException malformed) {
                 throw diagnostics.error(parser.currentLocation().getLineNr(), cause(malformed));
-            } catch (NumberFormatException tooLarge) {
-                throw diagnostics.error(parser.currentLocation().getLineNr(), "the number is out of range");
             }
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
