@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -33,7 +36,8 @@ import org.slf4j.LoggerFactory;
 /**
  * This node's part in the agreement on the configuration: reads the proposals that it has applied, judges them and
  * votes. Also ends proposals whose proposer is gone, when this node leads. Has a thread of its own, so that no
- * validator delays apply; a vote that was lost is sent again as long as the proposal is pending.
+ * validator delays apply; a vote that was lost is sent again as long as the proposal is pending. Schemas that take long
+ * are checked on a second thread, so that they delay no other vote.
  */
 public final class ConfigVoter implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigVoter.class);
@@ -49,6 +53,9 @@ public final class ConfigVoter implements AutoCloseable {
     /** Each look checks at most one proposal with more JSON than this, so that small ones do not wait for a series of large ones. */
     private static final long LARGE_BYTES = 64 << 10;
 
+    /** A check of schemas that takes longer than this begins again on the thread for long checks. */
+    private static final long QUICK_NANOS_MAX = Duration.ofMillis(100).toNanos();
+
     private final Replica replica;
     private final String node;
     private final ConfigChecker judge;
@@ -59,6 +66,12 @@ public final class ConfigVoter implements AutoCloseable {
     private final Map<Long, Long> giveUpAtNanos = new HashMap<>();
     /** Pending ones that await nothing of this node any more; they need not be read again. */
     private final Set<Long> voted = new HashSet<>();
+
+    /** The proposals that wait for a long check, or are in one. Removing a proposal ends its check. */
+    private final Set<Long> inLongCheck = ConcurrentHashMap.newKeySet();
+
+    private final ExecutorService longChecks = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().daemon().name("config-long-checks").factory());
 
     private volatile boolean closed;
     private int largeInThisLook;
@@ -81,6 +94,13 @@ public final class ConfigVoter implements AutoCloseable {
     }
 
     private void run() {
+        try (longChecks) {
+            voteUntilClosed();
+            Thread.interrupted(); // so that closing waits for the long check, which ends at its next pause
+        }
+    }
+
+    private void voteUntilClosed() {
         while (!closed) {
             try {
                 look();
@@ -112,6 +132,7 @@ public final class ConfigVoter implements AutoCloseable {
             Set<Long> left = Set.copyOf(pending);
             giveUpAtNanos.keySet().retainAll(left);
             voted.retainAll(left);
+            inLongCheck.retainAll(left);
             return view.position().revision();
         }
     }
@@ -120,7 +141,7 @@ public final class ConfigVoter implements AutoCloseable {
         if (underWay.contains(id)) {
             return;
         }
-        if (!voted.contains(id)) {
+        if (!voted.contains(id) && !inLongCheck.contains(id)) {
             Optional<ConfigProposal> proposal = ConfigProposals.find(view, id).filter(ConfigProposal::isPending);
             if (proposal.isEmpty()) {
                 return;
@@ -149,10 +170,52 @@ public final class ConfigVoter implements AutoCloseable {
     }
 
     private void vote(StateView view, ConfigProposal proposal) {
+        long began = nanos.getAsLong();
+        try {
+            vote(view, proposal, heldBytes -> {
+                if (nanos.getAsLong() - began > QUICK_NANOS_MAX) {
+                    throw new CancellationException();
+                }
+            });
+        } catch (CancellationException isLong) {
+            long id = proposal.id();
+            inLongCheck.add(id);
+            longChecks.execute(() -> voteAfterLongCheck(id));
+        }
+    }
+
+    private void voteAfterLongCheck(long id) {
+        try {
+            replica.view().ifPresent(newest -> {
+                try (StateView view = newest) {
+                    ConfigProposals.find(view, id)
+                            .filter(ConfigProposal::isPending)
+                            .ifPresent(proposal -> vote(view, proposal, heldBytes -> {
+                                if (closed || !inLongCheck.contains(id)) {
+                                    throw new CancellationException();
+                                }
+                            }));
+                }
+            });
+        } catch (CancellationException ended) {
+            LOG.atDebug().addKeyValue("proposal", id).log("the proposal ended before it was validated");
+        } catch (RuntimeException fault) {
+            LOG.atError().setCause(fault).log("could not validate a pending configuration proposal");
+        } finally {
+            inLongCheck.remove(id);
+        }
+    }
+
+    private void vote(StateView view, ConfigProposal proposal, CheckPacer pacer) {
         // Users without access to secrets can see votes, so only the proposer checks the content of a secret.
         long revision = view.position().revision();
-        List<Fault> faults = judge.faults(
-                view, revision, proposal.changes(), Reviews.schemasOf(view, revision, proposal), layer -> false);
+        List<Fault> faults = judge.pacedBy(pacer)
+                .faults(
+                        view,
+                        revision,
+                        proposal.changes(),
+                        Reviews.schemasOf(view, revision, proposal),
+                        layer -> false);
         String reason = faults.stream()
                 .map(fault -> fault.path() + ": " + fault.rule())
                 .distinct()

@@ -1,52 +1,29 @@
 package dev.parley.coordination.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.networknt.schema.ExecutionConfig;
-import com.networknt.schema.ExecutionContext;
 import com.networknt.schema.JsonNodePath;
-import com.networknt.schema.JsonSchema;
 import com.networknt.schema.ValidationMessage;
-import dev.parley.coordination.secret.SealedText;
-import dev.parley.store.turns.Turns;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
-/** A compiled JSON Schema for the merged configuration of an application. Of a secret, the schema sees only that it exists. */
+/** A compiled JSON Schema for the merged configuration of an application. Of a secret, the schema sees only that it exists. Not thread-safe. */
 public final class DocumentSchema {
     private static final Set<String> ABOUT_ABSENT_KEYS =
             Set.of("required", "dependentRequired", "dependencies", "minProperties", "oneOf");
     private static final Set<String> ABOUT_NESTED_CONTENT =
             Set.of("const", "enum", "contains", "minContains", "maxContains");
 
-    private static final int STEPS_PER_DOCUMENT = 50_000;
-    private static final int STEPS_PER_VALUE = 100;
-    private static final int STEPS_MAX = 1_000_000;
+    private static final int TREE_BYTES_PER_VALUE = 100;
 
     /** @param keys that lead to the value, with an index written as {@code [0]} */
     public record Violation(List<String> keys, String rule) {}
 
-    /** Bounds a validation, which nested references can make exponential. Every keyword asks its context for the configuration. */
-    private static final class BoundedContext extends ExecutionContext {
-        private long stepsLeft;
+    private final BoundedSchema schema;
 
-        BoundedContext(ExecutionConfig config, long steps) {
-            super(config);
-            stepsLeft = steps;
-        }
-
-        @Override
-        public ExecutionConfig getExecutionConfig() {
-            if (--stepsLeft < 0) {
-                throw new IllegalArgumentException("the validation takes too many steps");
-            }
-            return super.getExecutionConfig();
-        }
-    }
-
-    private final JsonSchema schema;
-
-    DocumentSchema(JsonSchema schema) {
+    DocumentSchema(BoundedSchema schema) {
         this.schema = schema;
     }
 
@@ -56,28 +33,33 @@ public final class DocumentSchema {
     }
 
     /**
+     * Returns the first hundred violations.
+     *
      * @param document with its secrets sealed
      * @param isComplete false if further layers may add keys and fill placeholders
      */
     public List<Violation> violations(JsonNode document, boolean isComplete) {
-        Turns.take();
         try {
-            long steps = Math.min(STEPS_MAX, STEPS_PER_DOCUMENT + STEPS_PER_VALUE * count(document));
-            var context = new BoundedContext(schema.createExecutionContext().getExecutionConfig(), steps);
-            return SealedViolations.decidable(
-                            schema.validate(context, document),
-                            found -> dependsOnSecret(found) || (!isComplete && dependsOnAbsentKey(found)))
-                    .stream()
-                    .map(DocumentSchema::violation)
-                    .toList();
-        } catch (RuntimeException unusable) {
-            return List.of(new Violation(List.of(), "the schema cannot be used: " + unusable.getMessage()));
-        } catch (StackOverflowError tooDeep) {
+            return schema.violations(
+                    TREE_BYTES_PER_VALUE * count(document),
+                    () -> document,
+                    json -> undecidedIn(json, isComplete),
+                    DocumentSchema::violation);
+        } catch (UnusableSchema unusable) {
             return List.of(new Violation(
                     List.of(),
-                    "a value is too long or too deeply nested to check against a pattern or reference"
-                            + " in the schema"));
+                    unusable.isTooDeep()
+                            ? "a value is too long or too deeply nested to check against a pattern or reference in the schema"
+                            : "the schema cannot be used: " + unusable.getMessage()));
         }
+    }
+
+    private static Optional<Predicate<ValidationMessage>> undecidedIn(JsonNode document, boolean isComplete) {
+        Set<JsonNode> withSecrets = SealedViolations.partsWithSecrets(document);
+        return isComplete && withSecrets.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        found -> dependsOnSecret(found, withSecrets) || (!isComplete && dependsOnAbsentKey(found)));
     }
 
     private static long count(JsonNode value) {
@@ -88,7 +70,7 @@ public final class DocumentSchema {
         return count;
     }
 
-    private static boolean dependsOnSecret(ValidationMessage found) {
+    private static boolean dependsOnSecret(ValidationMessage found, Set<JsonNode> withSecrets) {
         JsonNode value = found.getInstanceNode();
         if (value == null || found.getType().equals("false")) {
             return false;
@@ -97,7 +79,7 @@ public final class DocumentSchema {
                 && Set.of("object", "array").contains(found.getSchemaNode().asText())) {
             return false;
         }
-        return (value.isTextual() || ABOUT_NESTED_CONTENT.contains(found.getType())) && SealedText.occursIn(value);
+        return (value.isTextual() || ABOUT_NESTED_CONTENT.contains(found.getType())) && withSecrets.contains(value);
     }
 
     private static boolean dependsOnAbsentKey(ValidationMessage found) {

@@ -3,6 +3,7 @@ package dev.parley.coordination.config;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.json.SpelledValues;
 import dev.parley.store.config.Spellings;
+import dev.parley.store.turns.Turns;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,7 +31,48 @@ public final class SchemaOutline {
     private static final List<String> NUMERIC_KEYWORDS =
             List.of("minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum", "multipleOf");
 
-    private final JsonNode root;
+    private static final List<String> OTHER_DECLARING_KEYWORDS = List.of(
+            "properties",
+            "required",
+            "type",
+            "enum",
+            "const",
+            "items",
+            "prefixItems",
+            "additionalProperties",
+            "patternProperties");
+
+    /** The memory of an outline's key or subschema. */
+    private static final int ITEM_BYTES = 128;
+
+    /**
+     * All outlines of one schema. Places with the same subschemas share an outline, or a recursive schema would have one for every place of
+     * a document.
+     */
+    private static final class Outlines {
+        final JsonNode root;
+        final IdentityHashMap<JsonNode, Integer> numbers = new IdentityHashMap<>();
+        final Map<List<Integer>, SchemaOutline> bySubschemas = new HashMap<>();
+        long bytes;
+
+        Outlines(JsonNode root) {
+            this.root = root;
+        }
+
+        SchemaOutline of(List<JsonNode> direct) {
+            List<JsonNode> schemas = declaring(root, direct);
+            List<Integer> key = schemas.stream()
+                    .map(schema -> numbers.computeIfAbsent(schema, absent -> numbers.size()))
+                    .toList();
+            return bySubschemas.computeIfAbsent(key, absent -> {
+                var outline = new SchemaOutline(this, schemas);
+                bytes += ITEM_BYTES * (4L + schemas.size() + outline.keys.size());
+                return outline;
+            });
+        }
+    }
+
+    private final Outlines outlines;
     private final List<JsonNode> schemas = new ArrayList<>();
     private final Set<String> keys = new LinkedHashSet<>();
     private final Map<String, String> keysByLetters = new HashMap<>();
@@ -39,14 +81,29 @@ public final class SchemaOutline {
     private @Nullable SchemaOutline otherMembers;
     private @Nullable SchemaOutline elements;
 
-    private SchemaOutline(JsonNode root, List<JsonNode> direct) {
-        this.root = root;
+    private SchemaOutline(Outlines outlines, List<JsonNode> declaring) {
+        this.outlines = outlines;
+        declaring.forEach(this::declare);
+        keys.forEach(key -> keysByLetters.putIfAbsent(letters(key), key));
+    }
+
+    /** The methods that lead to other places throw {@link UnusableSchema} once all outlines together are too large. */
+    public static SchemaOutline of(JsonNode schema) {
+        return new Outlines(schema).of(List.of(schema));
+    }
+
+    /** Of these subschemas and their branches and targets, the ones that say anything about keys or types. */
+    private static List<JsonNode> declaring(JsonNode root, List<JsonNode> direct) {
+        List<JsonNode> declaring = new ArrayList<>();
         Set<JsonNode> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         Deque<JsonNode> remaining = new ArrayDeque<>(direct);
         while (!remaining.isEmpty()) {
             JsonNode schema = remaining.remove();
             if (schema.isObject() && seen.add(schema)) {
-                declare(schema);
+                if (OTHER_DECLARING_KEYWORDS.stream().anyMatch(schema::has)
+                        || NUMERIC_KEYWORDS.stream().anyMatch(schema::has)) {
+                    declaring.add(schema);
+                }
                 BRANCH_LISTS.forEach(keyword -> schema.path(keyword).forEach(remaining::add));
                 BRANCHES.forEach(keyword -> remaining.add(schema.path(keyword)));
                 String reference = schema.path("$ref").asText();
@@ -55,11 +112,7 @@ public final class SchemaOutline {
                 }
             }
         }
-        keys.forEach(key -> keysByLetters.putIfAbsent(letters(key), key));
-    }
-
-    public static SchemaOutline of(JsonNode schema) {
-        return new SchemaOutline(schema, List.of(schema));
+        return declaring;
     }
 
     private void declare(JsonNode schema) {
@@ -132,7 +185,11 @@ public final class SchemaOutline {
     }
 
     private SchemaOutline below(Function<JsonNode, Stream<JsonNode>> subschemas) {
-        return new SchemaOutline(root, schemas.stream().flatMap(subschemas).toList());
+        if (outlines.bytes > CheckBudget.BYTES_MAX) {
+            throw UnusableSchema.tooLarge();
+        }
+        Turns.compute(outlines.bytes);
+        return outlines.of(schemas.stream().flatMap(subschemas).toList());
     }
 
     /** Reads a string as the number or boolean that it spells, if the schema expects such a value here and no string. */

@@ -1,9 +1,12 @@
 package dev.parley.coordination.config;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.JsonNodePath;
 import com.networknt.schema.ValidationMessage;
 import dev.parley.coordination.secret.SealedText;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -35,9 +38,29 @@ final class SealedViolations {
 
     private SealedViolations() {}
 
-    /** Drops the violations that the opened value might not have. */
-    static List<ValidationMessage> decidable(Collection<ValidationMessage> violations) {
-        return decidable(violations, SealedViolations::dependsOnSecret);
+    /** Tests for the violations that the opened value might not have. */
+    static Predicate<ValidationMessage> undecidedIn(JsonNode value) {
+        Set<JsonNode> withSecrets = partsWithSecrets(value);
+        return violation ->
+                CONTENT_KEYWORDS.contains(violation.getType()) && withSecrets.contains(violation.getInstanceNode());
+    }
+
+    /** The secrets of a value, and the objects and arrays that contain one, by identity. */
+    static Set<JsonNode> partsWithSecrets(JsonNode value) {
+        Set<JsonNode> parts = Collections.newSetFromMap(new IdentityHashMap<>());
+        collectSecrets(value, parts);
+        return parts;
+    }
+
+    private static boolean collectSecrets(JsonNode value, Set<JsonNode> parts) {
+        boolean hasSecret = value.isTextual() && SealedText.isSealed(value.textValue());
+        for (JsonNode child : value) {
+            hasSecret |= collectSecrets(child, parts);
+        }
+        if (hasSecret) {
+            parts.add(value);
+        }
+        return hasSecret;
     }
 
     /** Drops the undecided violations, and with them the other alternatives of the same choice. */
@@ -56,11 +79,7 @@ final class SealedViolations {
                 .toList();
     }
 
-    private static boolean dependsOnSecret(ValidationMessage violation) {
-        return CONTENT_KEYWORDS.contains(violation.getType()) && SealedText.occursIn(violation.getInstanceNode());
-    }
-
-    private static Optional<JsonNodePath> outermostChoice(ValidationMessage violation) {
+    static Optional<JsonNodePath> outermostChoice(ValidationMessage violation) {
         Optional<JsonNodePath> choice = Optional.empty();
         for (JsonNodePath path = violation.getEvaluationPath(); path.getParent() != null; path = path.getParent()) {
             if (CHOICE_KEYWORDS.contains(path.getName(-1))) {

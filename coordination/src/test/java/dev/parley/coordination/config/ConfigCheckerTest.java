@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.coordination.secret.SealingKeys;
+import dev.parley.store.config.SchemaScope;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import java.time.Duration;
@@ -20,9 +21,8 @@ final class ConfigCheckerTest {
     private final ConfigChecker judge = ConfigChecker.with(List.of(), SealingKeys.NONE);
 
     private List<String> rules(String schema, String json) {
-        return judge.faultsBy(Bytes.utf8(schema), PATH, Bytes.utf8(json), layer -> true).stream()
-                .map(ConfigChecker.Fault::rule)
-                .toList();
+        return judge.prefixSchema(new SchemaScope(PATH), Bytes.utf8(schema))
+                .brokenRules(PATH, Bytes.utf8(json), layer -> true);
     }
 
     private List<String> rulesOfPattern(String pattern, String text) {
@@ -97,16 +97,5 @@ final class ConfigCheckerTest {
                 Duration.ofSeconds(30), () -> rulesOfPattern("a.*a.*a.*b", "a".repeat(10_000)));
         assertEquals(1, rules.size());
         assertTrue(rules.getFirst().contains("matching a pattern took more than"), rules::toString);
-    }
-
-    @Test
-    void compiledSchemasAreLimitedBySize() {
-        String padding = "x".repeat((int) ConfigChecker.COMPILED_TEXT_BYTES_MAX / 4);
-        for (int i = 0; i < 10; i++) {
-            String schema = "{\"const\":" + i + ",\"description\":\"" + padding + "\"}";
-            assertEquals(List.of(), rules(schema, Integer.toString(i)));
-            assertTrue(judge.compiledTextBytes() >= schema.length());
-            assertTrue(judge.compiledTextBytes() <= ConfigChecker.COMPILED_TEXT_BYTES_MAX);
-        }
     }
 }

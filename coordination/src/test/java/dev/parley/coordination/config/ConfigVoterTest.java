@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -59,6 +60,7 @@ final class ConfigVoterTest {
     private final MemoryCluster cluster = new MemoryCluster("n1", "n2", "n3");
     private final List<AutoCloseable> voters = new ArrayList<>();
     private final AtomicLong nanos = new AtomicLong();
+    private final AtomicLong nanosPerLook = new AtomicLong();
     private final AtomicLong looks = new AtomicLong();
 
     @AfterEach
@@ -101,6 +103,7 @@ final class ConfigVoterTest {
                 ConfigChecker.with(List.of(validators), SealingKeys.NONE),
                 () -> {
                     looks.incrementAndGet();
+                    nanos.addAndGet(nanosPerLook.get());
                     return nanos.get();
                 },
                 new ConfigNotifier(channels)));
@@ -154,6 +157,33 @@ final class ConfigVoterTest {
         });
         await(() -> checked.contains("large2") && checked.contains("a"));
         assertTrue(checked.indexOf("a") < checked.indexOf("large2"), checked::toString);
+    }
+
+    @Test
+    void aLongCheckOfASchemaDelaysNoOtherVote() {
+        register("n1", "n2");
+        submit("n1", new ConfigCommand.PutSchema(Key.of("long"), Bytes.utf8("{\"items\":{\"minimum\":0}}"), 0));
+        var change = new ConfigChange(Key.of("long"), Optional.of(Bytes.utf8("[" + "1,".repeat(20_000) + "1]")));
+        var propose = new Propose(List.of(change), new Quorum.All(), Command.Precondition.NONE, "", TIMEOUT_MILLIS);
+        long slow =
+                assertInstanceOf(Outcome.Proposed.class, submit("n1", propose)).proposal();
+        nanosPerLook.set(Duration.ofMillis(60).toNanos());
+        var quickIsDone = new CompletableFuture<Void>();
+        votes("n2", (path, json) -> {
+            if (path.equals("long")) {
+                quickIsDone.join();
+            }
+            return Optional.empty();
+        });
+        try {
+            long quick = propose(new Quorum.All());
+            await(() -> !proposal(quick).isPending());
+            assertTrue(proposal(slow).isPending());
+        } finally {
+            quickIsDone.complete(null);
+        }
+        await(() -> !proposal(slow).isPending());
+        assertInstanceOf(Verdict.Committed.class, proposal(slow).verdict());
     }
 
     @Test

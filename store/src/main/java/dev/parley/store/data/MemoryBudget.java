@@ -53,7 +53,7 @@ public enum MemoryBudget {
     /** Encoded events that watches of the etcd API share. */
     SHARED_WATCH_EVENTS(1, 4),
 
-    /** Compiled JSON schemas of the configuration. */
+    /** An allowance, not a limit: the JSON schema that a vote is checking. The checks of requests count toward {@link #REQUESTS}. */
     COMPILED_SCHEMAS(2, 4),
 
     /** Recent merges of configuration layers, which the instances of an application share. */

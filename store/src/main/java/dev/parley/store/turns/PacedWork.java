@@ -66,6 +66,9 @@ final class PacedWork {
     private boolean isCommitted;
     private boolean isDenied;
     private boolean hasAskedSincePause;
+    private boolean hasComputed;
+    private long computingSinceNanos;
+    private long computationBytes;
 
     /** Weak, because a request may last much longer than its reads. */
     private @Nullable WeakReference<Turns.Retained> retained;
@@ -100,7 +103,9 @@ final class PacedWork {
      * buffers beyond those that its connection has reserved.
      */
     long heapBytes() {
-        return isResponding() && bytes <= SMALL_BYTES && !isHalfDone ? bytes : BASE_BYTES + 2 * bytes;
+        return isResponding() && bytes <= SMALL_BYTES && !isHalfDone
+                ? bytes
+                : BASE_BYTES + 2 * bytes + computationBytes;
     }
 
     Optional<Turns.Retained> retained() {
@@ -144,6 +149,24 @@ final class PacedWork {
             kind = Kind.COMPUTATIONS;
         }
         awaitTurn();
+    }
+
+    void compute(long heldBytes) {
+        long now = scheduler.now();
+        if (!hasComputed) {
+            hasComputed = true;
+            computingSinceNanos = now;
+        } else if (!isCommitted
+                && !isDenied
+                && Duration.ofNanos(now - computingSinceNanos).compareTo(timeout.get()) > 0) {
+            throw denial(Reason.COMPUTED_TOO_LONG);
+        }
+        computationBytes = isHalfDone ? heldBytes : 0; // before its first turn, a computation has built nothing
+        try {
+            take();
+        } finally {
+            computationBytes = 0;
+        }
     }
 
     void pause() {

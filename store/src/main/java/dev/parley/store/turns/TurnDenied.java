@@ -7,6 +7,7 @@ public final class TurnDenied extends RuntimeException {
     public enum Reason {
         QUEUE_FULL,
         TIMED_OUT,
+        COMPUTED_TOO_LONG,
         CLIENT_GONE
     }
 

@@ -56,7 +56,7 @@ public final class Turns {
     /**
      * Runs a request on the current thread, which must be virtual. Only that thread calls the suppliers.
      *
-     * @param timeout how long the request may wait for its first turn
+     * @param timeout how long the request may wait for its first turn, and how long it may {@link #compute}
      */
     public void run(Supplier<Party> party, BooleanSupplier clientGone, Supplier<Duration> timeout, Runnable request) {
         run(new PacedWork(scheduler, party, clientGone, timeout), request);
@@ -131,6 +131,20 @@ public final class Turns {
         PacedWork work = current();
         if (work != null) {
             work.take();
+        }
+    }
+
+    /**
+     * As {@link #take}, between the parts of a computation whose length a client can choose. The request's timeout, counted from the first
+     * call, ends such a computation.
+     *
+     * @param heldBytes the memory that the computation keeps while it waits
+     * @throws TurnDenied only before {@link #commit}
+     */
+    public static void compute(long heldBytes) {
+        PacedWork work = current();
+        if (work != null) {
+            work.compute(heldBytes);
         }
     }
 

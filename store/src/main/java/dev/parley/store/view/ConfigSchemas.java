@@ -1,6 +1,5 @@
 package dev.parley.store.view;
 
-import dev.parley.store.data.Bytes;
 import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
@@ -14,8 +13,12 @@ import java.util.List;
 public final class ConfigSchemas {
     private ConfigSchemas() {}
 
-    /** @param revision at which it was put */
-    public record Schema(Key prefix, Bytes json, long revision) {}
+    /**
+     * Has no text, because the texts of all schemas would not fit into memory together.
+     *
+     * @param revision at which it was put
+     */
+    public record Schema(Key prefix, long revision) {}
 
     /** The newest revision at which a schema was put or taken away; 0 when none ever was. */
     public static long revision(MapView view) {
@@ -33,7 +36,7 @@ public final class ConfigSchemas {
                 KeyRange.ALL,
                 revision,
                 false,
-                (prefix, live) -> schemas.add(new Schema(prefix, live.value(), live.modRevision())));
+                (prefix, live) -> schemas.add(new Schema(prefix, live.modRevision())));
         return List.copyOf(schemas);
     }
 }

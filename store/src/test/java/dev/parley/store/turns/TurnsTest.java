@@ -150,6 +150,45 @@ final class TurnsTest {
     }
 
     @Test
+    void aComputationEndsWithTheTimeoutOfItsRequest() {
+        var parts = new AtomicLong();
+        Future<?> request = start(new Turns(1, 1 << 20, now::get), () -> false, () -> {
+            while (parts.get() < 100) {
+                Turns.compute(0);
+                parts.incrementAndGet();
+                now.addAndGet(TIMEOUT.toNanos() / 4);
+            }
+        });
+        assertEquals(TurnDenied.Reason.COMPUTED_TOO_LONG, denial(request).reason());
+        assertEquals(5, parts.get());
+    }
+
+    @Test
+    void aComputationThatHoldsMoreThanWaitingRequestsMayIsRefused() throws Exception {
+        Turns turns = new Turns(1, 1 << 20, now::get);
+        var hasTurn = new CompletableFuture<Void>();
+        Future<?> large = start(turns, () -> false, () -> {
+            Turns.compute(0);
+            hasTurn.complete(null);
+            while (turns.waiting() == 0) {
+                Thread.yield();
+            }
+            now.addAndGet(TIMEOUT.toNanos() / 2);
+            Turns.compute(2 << 20);
+        });
+        hasTurn.get();
+        // The other request keeps its turn until the large one has been decided.
+        Future<?> other = start(turns, () -> false, () -> {
+            Turns.take();
+            while (!large.isDone()) {
+                Thread.yield();
+            }
+        });
+        assertEquals(TurnDenied.Reason.QUEUE_FULL, denial(large).reason());
+        other.get();
+    }
+
+    @Test
     void aContinuationTakesTheTurnsOfItsRequest() throws Exception {
         Turns turns = new Turns(1, 0, now::get);
         var continuation = new CompletableFuture<Executor>();

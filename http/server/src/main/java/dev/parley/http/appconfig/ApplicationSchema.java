@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.config.ConfigChecker;
 import dev.parley.coordination.config.DocumentSchema;
 import dev.parley.coordination.config.SchemaOutline;
+import dev.parley.coordination.config.UnusableSchema;
 import dev.parley.http.message.JsonReader;
 import dev.parley.store.data.Bytes;
 import java.util.List;
@@ -86,7 +87,11 @@ public final class ApplicationSchema {
      * @throws UnrepresentableConfig if the configuration is too large to be checked
      */
     public List<Violation> violations(MergedConfig config, boolean isComplete) {
-        return violationsIn(SchemaDocument.allOf(config, outline), isComplete);
+        try {
+            return violationsIn(SchemaDocument.allOf(config, outline), isComplete);
+        } catch (UnusableSchema unusable) {
+            return violationsOf(unusable);
+        }
     }
 
     /**
@@ -95,7 +100,16 @@ public final class ApplicationSchema {
      * @param layers weakest first
      */
     public Optional<List<Violation>> violationsWithoutMerging(List<ConfigLayer> layers, boolean isComplete) {
-        return unmerged.of(layers).map(document -> violationsIn(List.of(document), isComplete));
+        try {
+            return unmerged.of(layers).map(document -> violationsIn(List.of(document), isComplete));
+        } catch (UnusableSchema unusable) {
+            return Optional.of(violationsOf(unusable));
+        }
+    }
+
+    private static List<Violation> violationsOf(UnusableSchema unusable) {
+        return List.of(
+                new Violation(List.of(), Optional.empty(), "the schema cannot be used: " + unusable.getMessage()));
     }
 
     private List<Violation> violationsIn(List<SchemaDocument> documents, boolean isComplete) {

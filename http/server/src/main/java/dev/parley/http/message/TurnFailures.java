@@ -11,6 +11,10 @@ public final class TurnFailures {
         return switch (denied.reason()) {
             case CLIENT_GONE -> new Request.ClientGone(denied);
             case QUEUE_FULL -> HeapShare.full();
+            case COMPUTED_TOO_LONG ->
+                Problem.of(
+                        ProblemType.TIMED_OUT,
+                        "The request could not be checked in time, and nothing was changed; use a longer timeout.");
             case TIMED_OUT ->
                 Problem.of(
                         ProblemType.TIMED_OUT,

@@ -64,6 +64,26 @@ final class ApplicationSchemaTest {
     }
 
     @Test
+    void placesWithTheSameTypeShareTheirOutline() {
+        assertEquals(List.of(), violationsOfWideTypes(""));
+        assertEquals(
+                "the schema cannot be used: the validation needs more than 32 MiB of memory",
+                violationsOfWideTypes(",'minimum':0").getFirst().rule());
+    }
+
+    /** A thousand keys refer to one type with three hundred keys. */
+    private static List<ApplicationSchema.Violation> violationsOfWideTypes(String besideReference) {
+        String schema = "{'properties':{" + members(1_000, "{'$ref':'#/$defs/t'" + besideReference + "}")
+                + "},'$defs':{'t':{'required':[" + members(300, "").replace(":", "") + "]}}}";
+        return new ApplicationSchema(CHECKER, Bytes.utf8(schema.replace('\'', '"')))
+                .violations(MergedConfigTest.merge("{" + members(1_000, "1") + "}"), true);
+    }
+
+    private static String members(int count, String value) {
+        return IntStream.range(0, count).mapToObj(i -> "'k" + i + "':" + value).collect(Collectors.joining(","));
+    }
+
+    @Test
     void referencesThatMultiplyAreCutOff() {
         String levels = IntStream.range(0, 60)
                 .mapToObj(i -> "'d%d':{'allOf':[{'$ref':'#/$defs/d%d'},{'$ref':'#/$defs/d%<d'}]},".formatted(i, i + 1))

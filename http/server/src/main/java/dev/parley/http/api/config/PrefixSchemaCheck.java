@@ -1,6 +1,7 @@
 package dev.parley.http.api.config;
 
 import dev.parley.coordination.config.ConfigChecker;
+import dev.parley.coordination.config.PrefixSchema;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.message.Problem;
@@ -75,9 +76,9 @@ public record PrefixSchemaCheck(ConfigChecker checker) {
     private Map<Key, String> violations(
             OpenRead read, Caller caller, SchemaScope scope, Bytes schema, Set<Key> replaced) {
         Map<Key, String> rules = new TreeMap<>();
-        BiConsumer<Key, Bytes> check =
-                (path, json) -> checker.faultsIn(scope, schema, path, json, ConfigChanges.mayOpen(caller))
-                        .forEach(fault -> rules.putIfAbsent(path, fault.rule()));
+        PrefixSchema compiled = checker.prefixSchema(scope, schema);
+        BiConsumer<Key, Bytes> check = (path, json) -> compiled.brokenRules(path, json, ConfigChanges.mayOpen(caller))
+                .forEach(rule -> rules.putIfAbsent(path, Texts.shortened(rule, RULE_CHARS_MAX)));
         read.scan(Keyspace.CONFIG, scope.range(), false, (path, live) -> {
             if (!replaced.contains(path)) {
                 check.accept(path, ConfigEntry.of(live).json());
@@ -97,7 +98,7 @@ public record PrefixSchemaCheck(ConfigChecker checker) {
     private static String describe(Map<Key, String> rules) {
         String named = rules.entrySet().stream()
                 .limit(PATHS_IN_DETAIL_MAX)
-                .map(rule -> rule.getKey() + ": " + Texts.shortened(rule.getValue(), RULE_CHARS_MAX) + "; ")
+                .map(rule -> rule.getKey() + ": " + rule.getValue() + "; ")
                 .collect(Collectors.joining());
         return named + (rules.size() > PATHS_IN_DETAIL_MAX ? "and others; " : "")
                 + "use force=true to attach the schema despite the existing values.";

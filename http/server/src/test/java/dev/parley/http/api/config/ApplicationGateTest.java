@@ -113,6 +113,17 @@ final class ApplicationGateTest {
     }
 
     @Test
+    void aNumberWithAHugeExponentIsRefusedWhereItCannotBeHandled() {
+        HttpReply malformed = put("shop/prod/pool", "1e9999999999");
+        assertTrue(
+                malformed.status() == 400 && malformed.body().contains("the exponent is out of range"),
+                malformed.body());
+        accepted(put("shop/_schema", "{'properties':{'pool':{'multipleOf':3}}}"));
+        rejected("too many steps", put("shop/prod/pool", "1e999999999"));
+        accepted(put("shop/prod/other", "1e999999999"));
+    }
+
+    @Test
     void aRepeatedRequestGetsItsFirstAnswer() {
         accepted(put("shop/_schema", NOT_BOTH));
         accepted(put("shop/prod/x", "1", "Idempotency-Key: k"));

@@ -1,0 +1,98 @@
+package dev.parley.coordination.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.coordination.secret.SealingFailure;
+import dev.parley.coordination.secret.SealingKeys;
+import dev.parley.store.config.SchemaScope;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
+import dev.parley.store.view.ApplicationSchemas;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The schema of a prefix, for the values of one request or vote. It is compiled when it first covers a value. Not thread-safe. */
+public final class PrefixSchema {
+    private final SchemaScope scope;
+    private final Bytes text;
+    private final SealingKeys keys;
+    private final CheckPacer pacer;
+    private @Nullable BoundedSchema compiled;
+    private @Nullable SchemaOutline outline;
+
+    PrefixSchema(SchemaScope scope, Bytes text, SealingKeys keys, CheckPacer pacer) {
+        this.scope = scope;
+        this.text = text;
+        this.keys = keys;
+        this.pacer = pacer;
+    }
+
+    /**
+     * The first rules that an entry breaks, as sentences; empty if the prefix does not cover the entry.
+     *
+     * @param mayOpen whether the recipient of the result may open the secrets of a layer
+     */
+    public List<String> brokenRules(Key path, Bytes json, Predicate<String> mayOpen) {
+        if (!scope.matches(path.toString())
+                && CoveredValues.of(scope, path.toString(), json).isEmpty()) {
+            return List.of();
+        }
+        try {
+            return brokenRules(CheckedValue.of(path, json, keys, mayOpen));
+        } catch (SealingFailure failure) {
+            return List.of(failure.sentence());
+        }
+    }
+
+    List<String> brokenRules(CheckedValue entry) {
+        String path = entry.path().toString();
+        if (scope.matches(path)) {
+            return ApplicationSchemas.describedBy(entry.path()).isPresent() ? List.of() : validate(entry);
+        }
+        if (!scope.endsInLayerOf(path)) {
+            return List.of();
+        }
+        pacer.pause(0); // each of a thousand schemas may parse the entry
+        List<String> rules = new ArrayList<>();
+        long chars = 0;
+        for (JsonNode covered : CoveredValues.of(scope, path, entry.json())) {
+            if (outline == null) {
+                outline = SchemaOutline.of(CoveredValues.parse(text));
+            }
+            for (String rule : validate(entry.part(outline.typed(covered)))) {
+                rules.add(rule);
+                chars += rule.length();
+            }
+            if (rules.size() >= KeptViolations.COUNT_MAX || chars >= KeptViolations.CHARS_MAX) {
+                break;
+            }
+        }
+        return rules;
+    }
+
+    private List<String> validate(CheckedValue value) {
+        if (compiled == null) {
+            compiled = new BoundedSchema(text, pacer);
+        }
+        try {
+            return compiled.violations(
+                    (long) BoundedSchema.TREE_BYTES_PER_BYTE * value.json().size(),
+                    () -> BoundedSchema.parse(value.json()),
+                    json -> value.isSealed() ? Optional.of(SealedViolations.undecidedIn(json)) : Optional.empty(),
+                    broken -> value.hasSecrets()
+                            ? "The sealed value violates the schema rule " + broken.getType() + " at "
+                                    + broken.getInstanceLocation() + "."
+                            : broken.getMessage());
+        } catch (UnusableSchema unusable) {
+            compiled = null; // it may be half compiled
+            if (unusable.isTooDeep()) {
+                return List.of(
+                        "The value is too long or too deeply nested to check against a pattern or reference in the schema.");
+            }
+            String why = value.hasSecrets() ? " on the sealed value" : ": " + unusable.getMessage();
+            return List.of("The schema cannot be used" + why + ".");
+        }
+    }
+}
