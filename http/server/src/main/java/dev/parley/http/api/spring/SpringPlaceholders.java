@@ -3,6 +3,7 @@ package dev.parley.http.api.spring;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.parley.http.appconfig.Scalar;
 import dev.parley.http.appconfig.UnrepresentableConfig;
+import dev.parley.store.turns.Turns;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,9 @@ final class SpringPlaceholders {
 
     /** Bounds both time and memory, because references can grow exponentially. */
     private static final int WORK_CHARS_MAX = 16 << 20;
+
+    /** A few small values can expand to the limit, and reading them has not made the request wait for a turn. */
+    private static final int CHARS_PER_TURN = 64 << 10;
 
     private final Map<String, String> values = new HashMap<>();
     private long workChars;
@@ -38,6 +42,9 @@ final class SpringPlaceholders {
     }
 
     private String expand(String text, String path, int depth) {
+        if ((workChars + text.length()) / CHARS_PER_TURN > workChars / CHARS_PER_TURN) {
+            Turns.compute(2 * workChars);
+        }
         workChars += text.length();
         if (depth > DEPTH_MAX || workChars > WORK_CHARS_MAX) {
             throw new UnrepresentableConfig(

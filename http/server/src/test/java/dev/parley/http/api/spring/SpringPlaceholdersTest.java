@@ -6,8 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.parley.http.appconfig.Scalar;
 import dev.parley.http.appconfig.UnrepresentableConfig;
+import dev.parley.store.turns.Party;
+import dev.parley.store.turns.TurnDenied;
+import dev.parley.store.turns.Turns;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -43,6 +48,20 @@ class SpringPlaceholdersTest {
         assertThrows(
                 UnrepresentableConfig.class,
                 () -> resolved("${b}".repeat(1000), "${c}".repeat(1000), "x".repeat(10_000)));
+    }
+
+    @Test
+    void onlyALargeExpansionNeedsATurn() {
+        resolveWithoutTurns("${b}".repeat(10), "${c}".repeat(10), "x");
+        var failure = assertThrows(
+                CompletionException.class, () -> resolveWithoutTurns("${b}".repeat(300), "${c}".repeat(300), "x"));
+        assertEquals(TurnDenied.class, failure.getCause().getClass());
+    }
+
+    private static void resolveWithoutTurns(String... values) {
+        Runnable request = () -> new Turns(0, 0, () -> 0)
+                .run(() -> Party.ofUser("ann"), () -> false, () -> Turns.NO_TIMEOUT, () -> resolved(values));
+        CompletableFuture.runAsync(request, Thread::startVirtualThread).join();
     }
 
     @Test
