@@ -12,7 +12,6 @@ import dev.parley.store.data.Texts;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StateView;
-import dev.parley.store.view.Access;
 import dev.parley.store.view.ClusterEvents;
 import dev.parley.store.view.ClusterEvents.ClusterEvent;
 import dev.parley.store.view.ClusterEvents.Field;
@@ -116,7 +115,7 @@ public final class HookDelivery implements AutoCloseable {
             withoutHooks = hooks.isEmpty() ? Optional.of(state.position()) : Optional.empty();
             long before = nodePosition;
             deliveries.hooks(Event.Scope.NODE, hooks, hook -> before, now());
-            keep(unlisted, Access.state(state).mode() == Access.Mode.ENFORCE);
+            keep(unlisted);
             keepOffice();
             deliveries.hooks(
                     Event.Scope.CLUSTER,
@@ -149,11 +148,11 @@ public final class HookDelivery implements AutoCloseable {
         next.ifPresent(event -> line.offer(Event.of(event), event.sequence()));
     }
 
-    private void keep(List<EventLog.Positioned> unlisted, boolean keepsBacklog) {
+    private void keep(List<EventLog.Positioned> unlisted) {
         for (RetryQueue line : deliveries.all(Event.Scope.NODE)) {
             unlisted.stream()
                     .filter(own -> wants(line, own.event()))
-                    .forEach(own -> line.unlisted(new RetryQueue.Waiting(own.event(), own.position()), keepsBacklog));
+                    .forEach(own -> line.unlisted(new RetryQueue.Waiting(own.event(), own.position())));
         }
     }
 

@@ -99,14 +99,12 @@ final class RetryQueue {
     }
 
     /** An event that the hook wants has left the node's list. */
-    void unlisted(Waiting event, boolean keepsBacklog) {
+    void unlisted(Waiting event) {
         if (event.position() <= position || waiting.equals(Optional.of(event))) {
             return;
         }
         backlog.addLast(event);
-        // Without a backlog, an idle hook still gets one event, because only the result of a call reports the losses.
-        int room = keepsBacklog ? BACKLOG_MAX : waiting.isEmpty() ? 1 : 0;
-        if (backlog.size() > room) {
+        if (backlog.size() > BACKLOG_MAX) {
             backlog.removeFirst();
             missed = Math.clamp(missed + 1L, 0, Integer.MAX_VALUE);
         }

@@ -62,15 +62,15 @@ final class DeliveriesTest {
     }
 
     @Test
-    void withoutABacklogABurstLeavesOneEventWhoseCallReportsTheOthers() {
+    void aFullBacklogDropsAndCountsItsOldestEvents() {
         hooks(hook("a", "chat", 0));
         RetryQueue line = deliveries.all(Scope.NODE).getFirst();
-        IntStream.rangeClosed(1, 3).forEach(i -> line.unlisted(new RetryQueue.Waiting(event(i), i), false));
+        IntStream.rangeClosed(1, RetryQueue.BACKLOG_MAX + 2)
+                .forEach(i -> line.unlisted(new RetryQueue.Waiting(event(i), i)));
 
         assertTrue(line.offerFromBacklog());
+        assertEquals(3, line.waiting().orElseThrow().position());
         assertEquals(2, line.missed());
-        line.unlisted(new RetryQueue.Waiting(event(4), 4), false);
-        assertEquals(3, line.missed());
     }
 
     @Test

@@ -6,10 +6,11 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
- * How much each user holds of one limit that a node keeps in memory. The account has an entry only while a user holds something, so the
- * limit bounds the account too. Thread-safe.
+ * How much each user holds of one limit, in a node's memory. Every limit that evicts asks such an account for its {@linkplain #largest
+ * largest holder}. The account has an entry only while a user holds something, so the limit bounds the account too. Thread-safe.
  */
 public final class HolderAccount {
     /** How many holders of a limit are reported. */
@@ -66,8 +67,18 @@ public final class HolderAccount {
     }
 
     /** The holder from whom a limit that evicts takes an item. What belongs to nobody counts as one holder. */
-    public synchronized Optional<Holding> largest() {
-        return bySize.isEmpty() ? Optional.empty() : Optional.of(bySize.first());
+    public Optional<Holding> largest() {
+        return largest(holder -> true);
+    }
+
+    /** The same among the holders who have an item to give up. */
+    public synchronized Optional<Holding> largest(Predicate<String> isEligible) {
+        for (Holding holding : bySize) {
+            if (isEligible.test(holding.user())) {
+                return Optional.of(holding);
+            }
+        }
+        return Optional.empty();
     }
 
     /** The few users who hold the most, largest first. */

@@ -58,7 +58,7 @@ import java.util.HexFormat;
  *   proposals                   8 count of proposals remembered
  *   proposals-from              8 id below which no proposal is remembered
  *   config-acks                 8 count of reports of clients about the configuration
- *   config-ack/ revision key    the report without a holder made at this revision; no content
+ *   config-ack/ revision key    the report without a holder made at this revision, below format level 24; no content
  *   rollouts                    8 count of roll-outs remembered
  *   rollouts-under-way          8 each: those that have not ended, oldest first
  *   rollout-author/ id          who started a listed roll-out, see {@link dev.parley.store.view.RolloutAuthors}
@@ -78,7 +78,7 @@ import java.util.HexFormat;
  *   secret-write/ layer         8 newest revision that may have written or staged a secret, see {@link dev.parley.store.view.SecretWrites}
  *   schemas                     8 newest revision that changed a schema
  *   answer/ SHA-256             a remembered answer, by the hash of its Idempotency-Key, see {@link RememberedAnswers}
- *   answered/ sequence          those that have no holder, in the order they were given
+ *   answered/ sequence          those stored without a holder below format level 24, see {@link dev.parley.store.view.FormerAnswers}
  *   answers                     where that order begins and ends
  *   share/ kind holder          what a holder has of a limit that evicts, see {@link dev.parley.store.view.ShareAccounts}
  *   share-item/ kind holder n   one of those items, see {@link dev.parley.store.view.ShareQueue}

@@ -24,8 +24,7 @@ import java.util.Optional;
 /**
  * Who runs which revision of the configuration: the last report of each client about each path or prefix. A client that says
  * what it said before changes nothing, so it may repeat itself. There are {@link Limits#CONFIG_ACKS_MAX}. A new report then evicts
- * the oldest one of the largest holder. The reports without a holder have an order of their own, as below format level 23, and together
- * count as one holder.
+ * the oldest one of the largest holder. Some reports from below format level 24 wait among the {@link FormerReports}.
  */
 final class ConfigAckHandler {
     private ConfigAckHandler() {}
@@ -58,7 +57,11 @@ final class ConfigAckHandler {
             return;
         }
         for (String layer : report.layers()) {
-            ConfigScope scope = ConfigScope.prefix(Bytes.utf8(layer));
+            Bytes prefix = Bytes.utf8(layer);
+            if (prefix.size() > Key.SIZE_BYTES_MAX) {
+                continue; // no path is that long
+            }
+            ConfigScope scope = ConfigScope.prefix(prefix);
             String reason = report.isApplied() ? "" : report.reason();
             var ack = new ConfigAck(
                     report.client(),
@@ -94,21 +97,19 @@ final class ConfigAckHandler {
     /** Returns the report as it is to be stored. */
     private static ConfigAck enqueue(BatchContext run, Key key, ConfigAck ack) {
         String holder = run.holder();
-        if (holder.isEmpty()) {
-            run.map().putCell(SystemKeys.configAck(run.nextRevision(), key), Bytes.EMPTY);
+        if (holder.isEmpty() && run.formatLevel() < EntryCodec.LEVEL_OF_BOUNDED_WORK) {
+            FormerReports.add(run, key);
             return ack;
         }
         // Reports do not expire, and only their number is limited.
-        return ack.heldBy(
-                holder, run.shares().queue(run, ShareQueue.Kind.REPORTS).add(holder, 0, 0, key.bytes()));
+        return ack.heldBy(holder, queue(run).add(holder, 0, 0, key.bytes()));
     }
 
     private static void dequeue(BatchContext run, Key key, Live stored) {
         ConfigAck ack = ConfigAck.of(stored);
-        if (ack.holder().isEmpty()) {
-            run.map().removeCell(SystemKeys.configAck(stored.modRevision(), key));
-        } else {
-            run.shares().queue(run, ShareQueue.Kind.REPORTS).remove(ack.holder(), ack.place());
+        boolean wasFormer = ack.holder().isEmpty() && FormerReports.remove(run, key, stored.modRevision());
+        if (!wasFormer) {
+            queue(run).remove(ack.holder(), ack.place());
         }
     }
 
@@ -119,33 +120,24 @@ final class ConfigAckHandler {
             SystemKeys.putNumber(run.map(), SystemKeys.CONFIG_ACK_COUNT, count + 1);
             return Optional.empty();
         }
-        Key forgotten = evictFromUser(run, count + 1, holder).orElseGet(() -> evictWithoutHolder(run));
+        Key forgotten = new Key(evict(run, count + 1, holder));
         run.map().put(Keyspace.CONFIG_ACK, forgotten, new Tombstone(run.nextRevision()));
         return Optional.of(forgotten);
     }
 
-    /** Empty if the reports without a holder outnumber those of every user. */
-    private static Optional<Key> evictFromUser(BatchContext run, long total, String spared) {
-        if (run.formatLevel() < EntryCodec.LEVEL_OF_SHARES) {
-            return Optional.empty();
-        }
-        ShareQueue queue = run.shares().queue(run, ShareQueue.Kind.REPORTS);
-        return total - queue.total(Unit.ITEMS) > queue.largestHolding(Unit.ITEMS)
-                ? Optional.empty()
-                : queue.evict(Unit.ITEMS, spared).map(item -> new Key(item.reference()));
+    private static Bytes evict(BatchContext run, long total, String spared) {
+        ShareQueue queue = queue(run);
+        var former = new FormerReports(run, total - queue.total(Unit.ITEMS));
+        return run.formatLevel() >= EntryCodec.LEVEL_OF_BOUNDED_WORK
+                ? queue.including(former)
+                        .evict(Unit.ITEMS, spared)
+                        .orElseThrow()
+                        .reference()
+                : former.evictBeside(queue, spared);
     }
 
-    private static Key evictWithoutHolder(BatchContext run) {
-        List<Bytes> oldest = new ArrayList<>(1);
-        // A scan from the beginning would pass the tombstones of all reports that were evicted before.
-        Bytes after = run.shares().evictedReport().orElse(SystemKeys.CONFIG_ACKS);
-        run.map().cellsAfter(SystemKeys.CONFIG_ACKS, after, (name, content) -> {
-            oldest.add(name);
-            return false;
-        });
-        run.map().removeCell(oldest.getFirst());
-        run.shares().reportEvicted(oldest.getFirst());
-        return SystemKeys.keyOfConfigAck(oldest.getFirst());
+    private static ShareQueue queue(BatchContext run) {
+        return run.shares().queue(run, ShareQueue.Kind.REPORTS);
     }
 
     /** A path may be as long as a key, so it stands here as its hash. */

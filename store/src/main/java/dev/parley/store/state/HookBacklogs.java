@@ -17,10 +17,10 @@ import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -33,23 +33,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps the events that leave the cluster's list for the hooks that have not received them, and counts those that it cannot keep. One
  * command can add thousands of events, so this class collects the changes of a batch and stores them at its {@link #end}. An instance is
- * valid until a hook is saved or deleted.
+ * valid until a hook is saved or deleted. It reads a hook's backlog only when it needs it.
  */
 final class HookBacklogs {
     /** The backlog and the losses of one hook. */
     private final class Line {
-        private final Hook hook;
+        private final String id;
         private final Deque<Entry> entries;
-        private long notified;
         private long weight;
         private boolean isChanged;
         private @Nullable Missed missed;
 
-        Line(Hook hook) {
-            HookBacklog stored = HookBacklog.of(run.map(), hook.id());
-            this.hook = hook;
+        Line(String id) {
+            HookBacklog stored = HookBacklog.of(run.map(), id);
+            this.id = id;
             this.entries = new ArrayDeque<>(stored.entries());
-            this.notified = Hooks.notified(run.map(), hook.id());
             this.weight = stored.weight();
         }
 
@@ -90,48 +88,52 @@ final class HookBacklogs {
         }
 
         void count(UnaryOperator<Missed> change) {
-            missed = change.apply(missed == null ? Hooks.missed(run.map(), hook.id()) : missed);
+            missed = change.apply(missed == null ? Hooks.missed(run.map(), id) : missed);
         }
 
         void store() {
             if (isChanged) {
-                new HookBacklog(List.copyOf(entries)).store(run.map(), hook.id());
+                new HookBacklog(List.copyOf(entries)).store(run.map(), id);
             }
             if (missed != null) {
-                missed.store(run.map(), hook.id());
+                missed.store(run.map(), id);
             }
         }
     }
 
     private final BatchContext run;
     private final SortedMap<String, Line> lines = new TreeMap<>();
+    private final Map<String, Long> notified = new HashMap<>();
 
     /** The events that some backlog has let go of. Another one may still need them. */
     private final Set<Long> released = new TreeSet<>();
 
+    private @Nullable List<Hook> hooks;
+    private boolean hasGrown;
+
     HookBacklogs(BatchContext run) {
         this.run = run;
-        Hooks.all(run.unkept(), run.revision()).forEach(hook -> lines.put(hook.id(), new Line(hook)));
     }
 
     /** An event has left the cluster's list. */
     void unlisted(long sequence) {
         boolean isKept = false;
-        if (!lines.isEmpty()) {
+        if (!hooks().isEmpty()) {
             ClusterEvent event = ClusterEvents.find(run.map(), sequence).orElseThrow();
             Entry entry = Entry.of(event);
-            for (Line line : lines.values()) {
-                if (line.notified >= sequence || !line.hook.wants(event)) {
+            for (Hook hook : hooks()) {
+                if (notified(hook.id()) >= sequence || !hook.wants(event)) {
                     continue;
                 }
-                if (run.hasShares()) {
-                    line.add(entry);
+                if (Shares.evictsByHolder(run)) {
+                    line(hook.id()).add(entry);
                     isKept = true;
                 } else {
-                    line.miss(sequence);
+                    line(hook.id()).miss(sequence);
                 }
             }
         }
+        hasGrown |= isKept;
         if (!isKept) {
             ClusterEvents.forget(run.map(), sequence);
         }
@@ -140,7 +142,7 @@ final class HookBacklogs {
     /** The hook has received this event, and needs no older one. */
     void delivered(String id, long sequence) {
         Line line = line(id);
-        line.notified = sequence;
+        notified.put(id, sequence);
         if (line.entries.stream().noneMatch(entry -> entry.sequence() == sequence)) {
             line.count(missed -> missed.afterLateDelivery(sequence));
         }
@@ -160,12 +162,26 @@ final class HookBacklogs {
         line.count(missed -> Missed.NONE);
     }
 
+    private List<Hook> hooks() {
+        if (hooks == null) {
+            hooks = Hooks.all(run.unkept(), run.revision());
+        }
+        return hooks;
+    }
+
+    private long notified(String id) {
+        return notified.computeIfAbsent(id, unread -> Hooks.notified(run.map(), id));
+    }
+
     private Line line(String id) {
-        return Objects.requireNonNull(lines.get(id), id);
+        return lines.computeIfAbsent(id, Line::new);
     }
 
     void end() {
-        trim();
+        if (hasGrown || !released.isEmpty()) {
+            hooks().forEach(hook -> line(hook.id()));
+            trim();
+        }
         lines.values().forEach(Line::store);
         if (!released.isEmpty()) {
             lines.values().forEach(line -> line.entries.forEach(entry -> released.remove(entry.sequence())));
@@ -181,8 +197,8 @@ final class HookBacklogs {
         }
         var account = new HolderAccount();
         Map<String, List<Line>> byOwner = lines.values().stream()
-                .collect(Collectors.groupingBy(line -> Access.ownerOf(run.map(), AccessKind.HOOK, line.hook.id())
-                        .orElse("")));
+                .collect(Collectors.groupingBy(line ->
+                        Access.ownerOf(run.map(), AccessKind.HOOK, line.id).orElse("")));
         byOwner.forEach((owner, own) -> own.forEach(line -> account.add(owner, line.weight)));
         while (account.total() > max) {
             String owner = account.largest().orElseThrow().user();

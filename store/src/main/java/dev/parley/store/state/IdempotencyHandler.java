@@ -3,6 +3,7 @@ package dev.parley.store.state;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.Submission.Idempotency;
+import dev.parley.store.view.FormerAnswers;
 import dev.parley.store.view.RememberedAnswers;
 import dev.parley.store.view.ShareQueue;
 import java.util.Optional;
@@ -25,20 +26,25 @@ final class IdempotencyHandler {
             slot = RememberedAnswers.slotOf(run.formatLevel(), request.key(), run::creationOfUser);
         }
         var answer = new RememberedAnswers.Answer(request.fingerprint(), run.revision(), outcome);
-        if (run.hasShares()) {
-            RememberedAnswers.remember(run.map(), slot, answer, queue(run), run.holder());
+        if (Shares.evictsByHolder(run)) {
+            RememberedAnswers.remember(run.map(), slot, answer, withFormerAnswers(run), run.holder());
         } else {
-            RememberedAnswers.remember(run.map(), slot, answer);
+            new FormerAnswers(run.map()).remember(slot, answer);
         }
         return outcome;
     }
 
     /** Forgets the expired answers. */
     static void tick(BatchContext run) {
-        RememberedAnswers.forgetExpired(run.map());
-        if (run.formatLevel() >= EntryCodec.LEVEL_OF_SHARES) {
-            RememberedAnswers.forgetExpired(run.map(), queue(run));
-        }
+        RememberedAnswers.forgetExpired(run.map(), queue(run));
+    }
+
+    /** At format level 23, the queue has the whole limit to itself. */
+    private static ShareQueue withFormerAnswers(BatchContext run) {
+        return run.formatLevel() >= EntryCodec.LEVEL_OF_BOUNDED_WORK
+                        && run.shares().mayHaveOldAnswers(run.map())
+                ? queue(run).including(new FormerAnswers(run.map()))
+                : queue(run);
     }
 
     private static ShareQueue queue(BatchContext run) {

@@ -1,10 +1,8 @@
 package dev.parley.store.state;
 
+import dev.parley.store.data.HolderAccount;
 import dev.parley.store.view.Ownership;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 
 /** Chooses what a full list gives up, for the lists that are short enough to be read whole, such as the closed reviews. */
@@ -18,11 +16,11 @@ final class ListEviction {
      */
     static <T> T oldestOfLargestHolder(List<T> oldestFirst, Function<T, String> holder) {
         Function<T, String> name = holder.andThen(Ownership::nameOf);
-        Map<String, Integer> counts = new HashMap<>();
-        oldestFirst.forEach(item -> counts.merge(name.apply(item), 1, Integer::sum));
-        Integer most = Collections.max(counts.values());
+        var account = new HolderAccount();
+        oldestFirst.forEach(item -> account.add(name.apply(item), 1));
+        long most = account.largest().orElseThrow().amount();
         return oldestFirst.stream()
-                .filter(item -> most.equals(counts.get(name.apply(item))))
+                .filter(item -> account.of(name.apply(item)) == most)
                 .findFirst()
                 .orElseThrow();
     }

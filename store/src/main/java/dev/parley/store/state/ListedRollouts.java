@@ -36,7 +36,7 @@ final class ListedRollouts {
     }
 
     private static Rollout toForget(BatchContext run) {
-        if (run.hasShares()) {
+        if (Shares.evictsByHolder(run)) {
             Map<Long, String> ended = RolloutAuthors.all(run.unkept(), run.revision());
             Rollouts.underWay(run.map()).forEach(ended::remove);
             long id = ListEviction.oldestOfLargestHolder(List.copyOf(ended.entrySet()), Map.Entry::getValue)

@@ -131,8 +131,9 @@ final class ReviewHandler {
             return List.of();
         }
         List<Review> closed = kept.stream().filter(Review::isClosed).toList();
-        Review oldest =
-                run.hasShares() ? ListEviction.oldestOfLargestHolder(closed, Review::author) : closed.getFirst();
+        Review oldest = Shares.evictsByHolder(run)
+                ? ListEviction.oldestOfLargestHolder(closed, Review::author)
+                : closed.getFirst();
         RolloutPart.removeAll(run.map(), oldest.id());
         List<Key> keys = List.of(Reviews.keyOf(oldest.id()), Reviews.changeKeyOf(oldest.id()));
         keys.forEach(key -> run.map().put(Keyspace.CONFIG_REVIEW, key, new Version.Tombstone(run.nextRevision())));

@@ -1,5 +1,6 @@
 package dev.parley.store.state;
 
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.StateMap;
 import dev.parley.store.view.RememberedAnswers;
@@ -15,13 +16,21 @@ final class Shares {
     private Optional<Bytes> evictedReport = Optional.empty();
     private Optional<Boolean> mayHaveOldAnswers = Optional.empty();
 
+    /**
+     * Whether a full limit takes from its largest holder. Format level 23 does so only while access control is enforced. Otherwise it
+     * drops the oldest item, as the earlier levels do, and gives a hook no backlog.
+     */
+    static boolean evictsByHolder(BatchContext run) {
+        return run.formatLevel() >= EntryCodec.LEVEL_OF_BOUNDED_WORK || run.hasShares();
+    }
+
     /** The queue must not be changed below format level 23. */
     ShareQueue queue(BatchContext run, ShareQueue.Kind kind) {
         return new ShareQueue(
                 run.map(), accounts.computeIfAbsent(kind, missing -> ShareAccounts.load(run.unkept(), missing)));
     }
 
-    /** The cell of the last report without a holder that was evicted, if this node remembers it. No report's cell precedes that one. */
+    /** The cell of the last of the {@link FormerReports} that was evicted, if this node remembers it. No other precedes that one. */
     Optional<Bytes> evictedReport() {
         return evictedReport;
     }

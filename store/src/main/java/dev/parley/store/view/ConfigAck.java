@@ -23,7 +23,7 @@ import java.util.List;
  * @param ownLayers the prefixes of the reporter's layers other than the shared ones, whose values the reason can quote; empty if the
  *     reason needs no protection beyond that of its scope, and below format level 23
  * @param holder the user toward whose share the report counts; empty without enforced access control, and below format level 23
- * @param place the report's sequence in the {@link ShareQueue} of its holder
+ * @param place the report's sequence in its holder's part of the {@link ShareQueue}; 0 if it is one of the {@link FormerItems}
  */
 public record ConfigAck(
         String client,

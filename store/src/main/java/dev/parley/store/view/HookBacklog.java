@@ -14,7 +14,7 @@ import java.util.Map;
 
 /**
  * The events that have left the cluster's list before a hook received them. An event stays in its cell for as long as any backlog refers
- * to it, so hooks share one copy. Backlogs exist from format level 23 on, and grow only while access control is enforced.
+ * to it, so hooks share one copy. Backlogs exist from format level 23 on.
  *
  * @param entries oldest first
  */

@@ -24,10 +24,8 @@ import java.util.function.ToLongFunction;
  * {@link ClusterClock}, but never more than {@link Limits#REMEMBERED_ANSWERS_MAX} of them or {@link
  * Limits#REMEMBERED_ANSWERS_BYTES_MAX}.
  *
- * <p>From level 23, while access control is enforced, an answer belongs to its user and waits in a {@link ShareQueue}, so a user who fills
- * the memory loses its own answers. All other answers wait in one common order, from which the oldest goes first. Each of the two has the
- * whole limit to itself: the older answers have no known holder, so any eviction among them could hit an innocent user. Both are in use
- * together only for ten minutes after an upgrade or a change of the mode.
+ * <p>An answer waits in its holder's part of a {@link ShareQueue}, so a user who fills the memory loses its own answers. Some answers from
+ * below format level 24 wait among the {@link FormerAnswers} instead.
  */
 public final class RememberedAnswers {
     private RememberedAnswers() {}
@@ -55,44 +53,6 @@ public final class RememberedAnswers {
      */
     public record Slot(String key, long creationOfUser, Bytes cell) {}
 
-    /** A place in the order in which answers were given. */
-    private record Place(long ageMillis, int bytes, Bytes cell) {
-        Bytes encode() {
-            return new BinaryWriter(64)
-                    .i64(ageMillis)
-                    .i32(bytes)
-                    .raw(cell.unsafeArray())
-                    .toBytes();
-        }
-
-        static Place decode(Bytes content) {
-            BinaryReader in = new BinaryReader(content);
-            return new Place(in.i64(), in.i32(), in.rest());
-        }
-    }
-
-    /** The order: places from {@code first} to before {@code next}, whose answers take {@code bytes} together. */
-    private record Order(long first, long next, long bytes) {
-        static Order in(MapView view) {
-            return view.cell(SystemKeys.ANSWERS)
-                    .map(content -> {
-                        BinaryReader in = new BinaryReader(content);
-                        return new Order(in.i64(), in.i64(), in.i64());
-                    })
-                    .orElse(new Order(0, 0, 0));
-        }
-
-        void writeTo(StateMap map) {
-            map.putCell(
-                    SystemKeys.ANSWERS,
-                    new BinaryWriter(24).i64(first).i64(next).i64(bytes).toBytes());
-        }
-
-        boolean isFull() {
-            return next - first > Limits.REMEMBERED_ANSWERS_MAX || bytes > Limits.REMEMBERED_ANSWERS_BYTES_MAX;
-        }
-    }
-
     /** Whether a request under this Idempotency-Key was answered, as far as the view reaches. */
     public static boolean has(MapView view, String idempotencyKey) {
         return stored(view, slotOf(view, idempotencyKey), true).isPresent();
@@ -117,10 +77,9 @@ public final class RememberedAnswers {
         });
     }
 
-    /** Whether answers from before level 13 may remain. Those have no holder, and a batch at a later level adds none. */
+    /** Whether there are {@link FormerAnswers}, which include all answers from before level 13. */
     public static boolean mayHaveOld(MapView view) {
-        Order order = Order.in(view);
-        return order.first() < order.next();
+        return FormerAnswers.amountIn(view, Unit.ITEMS) > 0;
     }
 
     private static Optional<Answer> stored(MapView view, Slot slot, boolean mayBeOld) {
@@ -149,83 +108,42 @@ public final class RememberedAnswers {
         return SystemKeys.answer(creationOfUser == 0 ? key : key + "\t" + creationOfUser);
     }
 
-    /** How much is in use of the limit that the next answer counts against. */
     static long used(MapView view, Unit unit) {
-        if (ClusterState.formatLevel(view) >= EntryCodec.LEVEL_OF_SHARES
-                && Access.state(view).mode() == Access.Mode.ENFORCE) {
-            return ShareAccounts.holdings(view, ShareQueue.Kind.RESPONSES, unit).stream()
-                    .mapToLong(Holding::amount)
-                    .sum();
-        }
-        Order order = Order.in(view);
-        return unit == Unit.ITEMS ? order.next() - order.first() : order.bytes();
+        return FormerAnswers.amountIn(view, unit)
+                + ShareAccounts.holdings(view, ShareQueue.Kind.RESPONSES, unit).stream()
+                        .mapToLong(Holding::amount)
+                        .sum();
     }
 
-    /** Remembers an answer in the share of its holder. */
+    /** @param holder empty for nobody */
     public static void remember(StateMap map, Slot slot, Answer answer, ShareQueue queue, String holder) {
         Bytes content = answer.encode();
+        long bytesMax = totalMax(queue, CountedLimit.REMEMBERED_RESPONSE_BYTES, content.size());
+        long itemsMax = totalMax(queue, CountedLimit.REMEMBERED_RESPONSES, 1);
         map.putCell(slot.cell(), content);
         queue.add(holder, ClusterClock.ageMillis(map), content.size(), slot.cell());
         // Bytes come first, because an eviction for them also makes room for an item.
-        evictAbove(map, queue, CountedLimit.REMEMBERED_RESPONSE_BYTES, holder);
-        evictAbove(map, queue, CountedLimit.REMEMBERED_RESPONSES, holder);
+        evictAbove(map, queue, Unit.BYTES, bytesMax, holder);
+        evictAbove(map, queue, Unit.ITEMS, itemsMax, holder);
     }
 
-    private static void evictAbove(StateMap map, ShareQueue queue, CountedLimit limit, String spared) {
-        while (queue.total(limit.unit()) > limit.max()) {
-            map.removeCell(queue.evict(limit.unit(), spared).orElseThrow().reference());
+    /**
+     * How much may be in use after an addition. Format level 23 can leave twice the limit, because its two orders had one limit each. No
+     * single command evicts that excess: each new answer reduces it by its own size.
+     */
+    private static long totalMax(ShareQueue queue, CountedLimit limit, long added) {
+        return Math.max(limit.max(), queue.total(limit.unit()) - added);
+    }
+
+    private static void evictAbove(StateMap map, ShareQueue queue, Unit unit, long max, String spared) {
+        while (queue.total(unit) > max) {
+            map.removeCell(queue.evict(unit, spared).orElseThrow().reference());
         }
     }
 
-    /** Remembers an answer without a holder. */
-    public static void remember(StateMap map, Slot slot, Answer answer) {
-        Bytes cell = slot.cell();
-        Bytes content = answer.encode();
-        Order order = Order.in(map);
-        map.putCell(cell, content);
-        map.putCell(
-                SystemKeys.answered(order.next()),
-                new Place(ClusterClock.ageMillis(map), content.size(), cell).encode());
-        order = new Order(order.first(), order.next() + 1, order.bytes() + content.size());
-        while (order.isFull()) {
-            order = forgetFirst(map, order);
-        }
-        order.writeTo(map);
-    }
-
-    /** Forgets the expired answers that have a holder. */
     public static void forgetExpired(StateMap map, ShareQueue queue) {
-        queue.expire(horizon(map), expired -> map.removeCell(expired.reference()));
-    }
-
-    /** Forgets the expired answers without a holder. */
-    public static void forgetExpired(StateMap map) {
-        long horizon = horizon(map);
-        Order before = Order.in(map);
-        Order order = before;
-        while (order.first() < order.next() && placeOf(map, order.first()).ageMillis() < horizon) {
-            order = forgetFirst(map, order);
-        }
-        if (!order.equals(before)) {
-            order.writeTo(map);
-        }
-    }
-
-    private static long horizon(MapView view) {
-        return ClusterClock.ageMillis(view) - Limits.REMEMBERED_FOR.toMillis();
-    }
-
-    private static Order forgetFirst(StateMap map, Order order) {
-        Place place = placeOf(map, order.first());
-        map.removeCell(place.cell());
-        map.removeCell(SystemKeys.answered(order.first()));
-        return new Order(order.first() + 1, order.next(), order.bytes() - place.bytes());
-    }
-
-    private static Place placeOf(StateMap map, long sequence) {
-        return map.cell(SystemKeys.answered(sequence))
-                .map(Place::decode)
-                .orElseThrow(() ->
-                        new IllegalStateException("stored response " + sequence + " is missing from the expiry queue"));
+        long horizon = ClusterClock.ageMillis(map) - Limits.REMEMBERED_FOR.toMillis();
+        new FormerAnswers(map).expire(horizon);
+        queue.expire(horizon, expired -> map.removeCell(expired.reference()));
     }
 }

@@ -4,19 +4,17 @@ import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.CountedLimit.Unit;
+import dev.parley.store.data.HolderAccount;
 import dev.parley.store.data.Holding;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.StateMap;
 import dev.parley.store.data.SystemKeys;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * The accounts of one {@link ShareQueue} in memory, ranked in both units. Each account is also a cell, which is written once for a batch.
@@ -59,15 +57,12 @@ public final class ShareAccounts {
 
     private final ShareQueue.Kind kind;
     private final Map<String, Account> byHolder = new HashMap<>();
-    private final NavigableSet<Account> byItems = ranking(Unit.ITEMS);
-    private final NavigableSet<Account> byBytes = ranking(Unit.BYTES);
+    private final HolderAccount items = new HolderAccount();
+    private final HolderAccount bytes = new HolderAccount();
     private final Set<String> unwritten = new LinkedHashSet<>();
 
     /** No item of a holder is older than this age. It only spares the search for expired items some reads. */
     private final Map<String, Long> earliestAges = new HashMap<>();
-
-    private long items;
-    private long bytes;
 
     private ShareAccounts(ShareQueue.Kind kind) {
         this.kind = kind;
@@ -75,7 +70,7 @@ public final class ShareAccounts {
 
     public static ShareAccounts load(MapView view, ShareQueue.Kind kind) {
         var accounts = new ShareAccounts(kind);
-        stored(view, kind).forEach(accounts::rank);
+        stored(view, kind).forEach(accounts::replace);
         return accounts;
     }
 
@@ -95,12 +90,6 @@ public final class ShareAccounts {
         return accounts;
     }
 
-    /** In the order of {@link Holding#LARGEST_FIRST}. */
-    private static NavigableSet<Account> ranking(Unit unit) {
-        return new TreeSet<>(Comparator.<Account>comparingLong(account -> -account.amount(unit))
-                .thenComparing(Account::holder));
-    }
-
     ShareQueue.Kind kind() {
         return kind;
     }
@@ -110,38 +99,27 @@ public final class ShareAccounts {
         return known == null ? Account.empty(holder) : known;
     }
 
-    long total(Unit unit) {
+    HolderAccount ranking(Unit unit) {
         return unit == Unit.ITEMS ? items : bytes;
-    }
-
-    Iterable<Account> largestFirst(Unit unit) {
-        return unit == Unit.ITEMS ? byItems : byBytes;
     }
 
     /** Replaces the holder's account. An account without items ceases to exist. */
     void put(Account account) {
-        Account former = byHolder.get(account.holder());
-        if (former != null) {
-            byItems.remove(former);
-            byBytes.remove(former);
-            items -= former.items();
-            bytes -= former.bytes();
-        }
-        if (account.items() > 0) {
-            rank(account);
-        } else {
-            byHolder.remove(account.holder());
-            earliestAges.remove(account.holder());
-        }
+        replace(account);
         unwritten.add(account.holder());
     }
 
-    private void rank(Account account) {
-        byHolder.put(account.holder(), account);
-        byItems.add(account);
-        byBytes.add(account);
-        items += account.items();
-        bytes += account.bytes();
+    private void replace(Account account) {
+        String holder = account.holder();
+        Account former = of(holder);
+        items.add(holder, account.items() - former.items());
+        bytes.add(holder, account.bytes() - former.bytes());
+        if (account.items() > 0) {
+            byHolder.put(holder, account);
+        } else {
+            byHolder.remove(holder);
+            earliestAges.remove(holder);
+        }
     }
 
     /** The holders whose oldest item may be older than this age. */

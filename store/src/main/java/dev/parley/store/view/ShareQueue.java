@@ -4,16 +4,16 @@ import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.CountedLimit.Unit;
+import dev.parley.store.data.Holding;
 import dev.parley.store.data.StateMap;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.view.ShareAccounts.Account;
-import java.util.Iterator;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
  * The items of a limit that evicts, in one queue for each holder, so that an eviction can take the oldest item of the largest holder. It
- * exists from format level 23.
+ * exists from format level 23. What belongs to nobody has a queue like any user's, under the empty name.
  *
  * <p>A holder's items are cells that form a doubly linked list, so no operation scans the tables, where it would have to pass the
  * tombstones of all former items. A new item already points to the sequence that its successor will get, and the account says which item
@@ -22,6 +22,8 @@ import java.util.function.Consumer;
  * <p>A holder is a name, so a user who is deleted and created again continues the same account, and loses the former user's items first.
  */
 public final class ShareQueue {
+    private static final String NOBODY = "";
+
     /** Longer than any user's name, and short enough for the name of a cell. */
     private static final int HOLDER_CHARS_MAX = 256;
 
@@ -71,21 +73,31 @@ public final class ShareQueue {
 
     private final StateMap map;
     private final ShareAccounts accounts;
+    private final FormerItems former;
 
     /** The caller {@linkplain ShareAccounts#writeTo writes the accounts} at the end of the batch. */
     public ShareQueue(StateMap map, ShareAccounts accounts) {
+        this(map, accounts, FormerItems.NONE);
+    }
+
+    private ShareQueue(StateMap map, ShareAccounts accounts, FormerItems former) {
         this.map = map;
         this.accounts = accounts;
+        this.former = former;
+    }
+
+    /** The same queue, in which these items count toward the total and are evicted as nobody's oldest. */
+    public ShareQueue including(FormerItems items) {
+        return new ShareQueue(map, accounts, items);
     }
 
     public long total(Unit unit) {
-        return accounts.total(unit);
+        return accounts.ranking(unit).total() + former.amount(unit);
     }
 
-    /** How much the largest holder has. */
+    /** How much the largest holder has, without any former items. */
     public long largestHolding(Unit unit) {
-        Iterator<Account> ranking = accounts.largestFirst(unit).iterator();
-        return ranking.hasNext() ? ranking.next().amount(unit) : 0;
+        return accounts.ranking(unit).largest().map(Holding::amount).orElse(0L);
     }
 
     /**
@@ -123,13 +135,18 @@ public final class ShareQueue {
      * @return empty if there is no other item
      */
     public Optional<Item> evict(Unit unit, String spared) {
-        for (Account account : accounts.largestFirst(unit)) {
-            if (account.items() > 1
-                    || !account.holder().equals(accountOf(spared).holder())) {
-                return Optional.of(unlink(account, account.first(), link(account, account.first())));
+        Account own = accountOf(spared);
+        Optional<Holding> largest =
+                accounts.ranking(unit).largest(holder -> own.items() > 1 || !holder.equals(own.holder()));
+        if (former.amount(Unit.ITEMS) > 0) {
+            var nobody = new Holding(
+                    NOBODY, former.amount(unit) + accounts.of(NOBODY).amount(unit));
+            if (largest.isEmpty() || Holding.LARGEST_FIRST.compare(nobody, largest.get()) <= 0) {
+                return Optional.of(new Item(NOBODY, former.removeOldest()));
             }
         }
-        return Optional.empty();
+        return largest.map(holding -> accounts.of(holding.user()))
+                .map(account -> unlink(account, account.first(), link(account, account.first())));
     }
 
     /** Removes the items that were added before this age. */
@@ -169,7 +186,7 @@ public final class ShareQueue {
     }
 
     private Account accountOf(String holder) {
-        return accounts.of(holder.length() > HOLDER_CHARS_MAX ? "" : holder);
+        return accounts.of(holder.length() > HOLDER_CHARS_MAX ? NOBODY : holder);
     }
 
     private Link link(Account account, long sequence) {

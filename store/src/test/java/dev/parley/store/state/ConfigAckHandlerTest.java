@@ -40,11 +40,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ConfigAckHandlerTest {
     private static final ConfigScope APP = ConfigScope.prefix(Bytes.utf8("app/"));
 
     private final StateScript script = new StateScript();
+    private final long epoch = script.leadUpgraded();
 
     private Outcome report(String client, ConfigScope scope, long revision, boolean applied, String reason) {
         return script.run(Submission.of(new ConfigCommand.ReportConfig(client, scope, revision, applied, reason)));
@@ -67,11 +70,13 @@ final class ConfigAckHandlerTest {
     private long orderCells() {
         List<Bytes> names = new ArrayList<>();
         script.map.cells(SystemKeys.CONFIG_ACKS, (name, content) -> names.add(name));
+        script.map.cells(Bytes.utf8("share-item/report/"), (name, content) -> names.add(name));
         return names.size();
     }
 
     @Test
     void theLastReportOfAClientAboutAPartCounts() {
+        raise(EntryCodec.FORMAT_LEVEL);
         assertEquals(new Outcome.ConfigReported(1, true), report("web-1", APP, 0, true, ""));
         assertEquals(new Outcome.ConfigReported(2, false), report("web-1", APP, 1, false, "no port"));
         assertEquals(
@@ -87,7 +92,8 @@ final class ConfigAckHandlerTest {
     }
 
     @Test
-    void whoRepeatsItselfChangesNothing() {
+    void aRepeatedReportChangesNothing() {
+        raise(EntryCodec.FORMAT_LEVEL);
         assertEquals(1, reported("c", 0));
         assertEquals(1, reported("c", 0));
         assertEquals(1, script.revision());
@@ -96,12 +102,19 @@ final class ConfigAckHandlerTest {
     }
 
     private void upgradeAndEnforce(int level, String... users) {
-        script.run(new LeaderCommand.RaiseFormatLevel(script.leadUpgraded(), level));
+        raise(level);
         for (String user : users) {
             script.run(new AccessCommand.PutUser(user, List.of(Access.ROOT), ""));
         }
-        script.run(Submission.of(new AccessCommand.SetMode(Access.Mode.ENFORCE.ordinal()))
-                .by(Submission.OPERATOR));
+        setMode(Access.Mode.ENFORCE);
+    }
+
+    private void setMode(Access.Mode mode) {
+        script.run(Submission.of(new AccessCommand.SetMode(mode.ordinal())).by(Submission.OPERATOR));
+    }
+
+    private void raise(int level) {
+        script.run(new LeaderCommand.RaiseFormatLevel(epoch, level));
     }
 
     private void reportAs(String user, String client, long revision) {
@@ -114,8 +127,9 @@ final class ConfigAckHandlerTest {
         return acks().stream().map(ConfigAck::client).collect(Collectors.toSet());
     }
 
-    @Test
-    void aNewReportEvictsTheOldestOfTheLargestHolder() {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 12_000})
+    void aNewReportEvictsTheOldestOfTheLargestHolder(int raiseStep) {
         Map<String, SequencedSet<String>> expected = new TreeMap<>();
         for (int i = 0; i < 4_000; i++) {
             reported("old-" + i, 0);
@@ -123,15 +137,25 @@ final class ConfigAckHandlerTest {
         }
         upgradeAndEnforce(EntryCodec.LEVEL_OF_SHARES, "billing", "orders", "search");
         var random = new SplittableRandom(7);
+        boolean isEnforced = true;
         for (int step = 0; step < 20_000; step++) {
+            if (step == raiseStep) {
+                raise(EntryCodec.FORMAT_LEVEL);
+            }
+            if (step % 500 == 0) {
+                isEnforced = random.nextInt(3) > 0;
+                setMode(isEnforced ? Access.Mode.ENFORCE : Access.Mode.OBSERVE);
+            }
             String user = step % 200 == 0 ? "billing" : random.nextInt(3) == 0 ? "search" : "orders";
             // Some reports replace an earlier one, which may be another holder's.
             String client = random.nextInt(10) == 0 ? "old-" + random.nextInt(500) : user + "-" + step;
             reportAs(user, client, script.revision());
             expected.values().forEach(own -> own.remove(client));
-            expected.computeIfAbsent(user, absent -> new LinkedHashSet<>()).add(client);
+            expected.computeIfAbsent(isEnforced ? user : "", absent -> new LinkedHashSet<>())
+                    .add(client);
             if (expected.values().stream().mapToInt(Set::size).sum() > Limits.CONFIG_ACKS_MAX) {
-                Stream.of("billing", "orders", "search", "")
+                // The first of equal holders loses. At level 23, nobody comes last.
+                (step < raiseStep ? Stream.of("billing", "orders", "search", "") : expected.keySet().stream())
                         .map(expected::get)
                         .max(Comparator.comparingInt(Set::size))
                         .orElseThrow()
@@ -140,7 +164,7 @@ final class ConfigAckHandlerTest {
         }
 
         assertEquals(expected.values().stream().flatMap(Set::stream).collect(Collectors.toSet()), clients());
-        assertEquals(expected.get("").size(), orderCells());
+        assertEquals(Limits.CONFIG_ACKS_MAX, orderCells());
         assertEquals(
                 new Holding("billing", expected.get("billing").size()),
                 new LimitCheck(script.map, script.revision())
@@ -161,6 +185,7 @@ final class ConfigAckHandlerTest {
     @Test
     void anEvictionSeeksPastTheEarlierOnesAndStillFindsTheOldestAfterBatchesThatItHasNotSeen() {
         IntStream.range(0, 6).forEach(i -> reported("old-" + i, 0));
+        raise(EntryCodec.FORMAT_LEVEL);
         SystemKeys.putNumber(script.map, SystemKeys.CONFIG_ACK_COUNT, Limits.CONFIG_ACKS_MAX);
         List<Bytes> cells = new ArrayList<>();
         script.map.cells(SystemKeys.CONFIG_ACKS, (name, content) -> cells.add(name));

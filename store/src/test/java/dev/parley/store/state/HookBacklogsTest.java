@@ -109,9 +109,10 @@ final class HookBacklogsTest {
                 .orElseThrow();
     }
 
-    @Test
-    void otherEventsAndOtherHooksCostAHookNothing() {
-        begin(EntryCodec.LEVEL_OF_SHARES, Access.Mode.ENFORCE);
+    @ParameterizedTest
+    @EnumSource(names = {"OFF", "ENFORCE"})
+    void otherEventsAndOtherHooksCostAHookNothing(Access.Mode mode) {
+        begin(EntryCodec.FORMAT_LEVEL, mode);
         save("ann", "pager", FROZEN);
         save("orders", "own-pager", FROZEN);
         IntStream.range(0, 20).forEach(i -> save("orders", "all-" + i, REGISTERED));
@@ -138,7 +139,7 @@ final class HookBacklogsTest {
     @Tag("slow")
     @EnumSource(names = {"OFF", "ENFORCE"})
     void everyWantedEventIsDeliveredInOrderOrCounted(Access.Mode mode) {
-        begin(EntryCodec.LEVEL_OF_SHARES, mode);
+        begin(EntryCodec.FORMAT_LEVEL, mode);
         var random = new SplittableRandom(mode.ordinal());
         List<String> ids = IntStream.range(0, 9).mapToObj(i -> "h" + i).toList();
         ids.forEach(id -> save(
@@ -153,7 +154,7 @@ final class HookBacklogsTest {
             ids.stream().filter(id -> hook(id).wants(name)).forEach(id -> owed.merge(id, count, Long::sum));
             String served = ids.get(random.nextInt(ids.size()));
             owed.merge(served, (long) -deliver(served, random.nextInt(100)).size(), Long::sum);
-            assertTrue(backlogs() <= (mode == Access.Mode.ENFORCE ? CountedLimit.HOOK_BACKLOG.max() : 0));
+            assertTrue(backlogs() <= CountedLimit.HOOK_BACKLOG.max());
         }
 
         for (String id : ids) {
@@ -168,10 +169,10 @@ final class HookBacklogsTest {
 
     @Test
     void anEventThatArrivesAfterItWasDroppedIsNotMissed() {
-        begin(EntryCodec.LEVEL_OF_SHARES, Access.Mode.OFF);
+        begin(EntryCodec.FORMAT_LEVEL, Access.Mode.OFF);
         save("ann", "pager", FROZEN);
         long retried = happen(FROZEN, 3, 10).getFirst();
-        happen(REGISTERED, LISTED, 10);
+        happen(FROZEN, LISTED + Limits.HOOK_BACKLOG_MAX, 10);
         assertEquals(3, missed("pager"));
 
         confirm("pager", retried);
@@ -181,7 +182,7 @@ final class HookBacklogsTest {
 
     @Test
     void savingAHookResetsItsLossesAndOwesItNoEventThatItDidNotWant() {
-        begin(EntryCodec.LEVEL_OF_SHARES, Access.Mode.ENFORCE);
+        begin(EntryCodec.FORMAT_LEVEL, Access.Mode.ENFORCE);
         save("ann", "pager", FROZEN);
         script.run(new RecordHookResult("pager", hook("pager").revision(), "degraded", "", 4, 1));
         assertEquals(4, missed("pager"));
@@ -195,7 +196,7 @@ final class HookBacklogsTest {
 
     @Test
     void aNodesLossesCountOnceHoweverOftenTheyAreReported() {
-        begin(EntryCodec.LEVEL_OF_SHARES, Access.Mode.ENFORCE);
+        begin(EntryCodec.FORMAT_LEVEL, Access.Mode.ENFORCE);
         save("ann", "pager", "*");
         long revision = hook("pager").revision();
         for (int total : List.of(3, 3, 5, 4, 5)) {
@@ -211,7 +212,7 @@ final class HookBacklogsTest {
 
     @Test
     void aBacklogEndsWithItsHookItsInterestOrItsCluster() {
-        begin(EntryCodec.LEVEL_OF_SHARES, Access.Mode.ENFORCE);
+        begin(EntryCodec.FORMAT_LEVEL, Access.Mode.ENFORCE);
         save("ann", "deleted", "*");
         save("ann", "changed", "*");
         List<Long> freezes = happen(FROZEN, 2, 10);
@@ -225,6 +226,20 @@ final class HookBacklogsTest {
         script.run(new RecordHookResult("changed", hook("changed").revision(), "degraded", "", 1, 1));
         RestoreCleanup.begin(script.map);
         assertEquals(0, cells(SystemKeys.EVENTS) + cells(SystemKeys.HOOK_BACKLOGS) + cells(SystemKeys.HOOKS_MISSED));
+    }
+
+    @Test
+    void withoutEnforcementBacklogsBeginOneLevelLater() {
+        begin(EntryCodec.LEVEL_OF_SHARES, Access.Mode.OFF);
+        script.run(new HookCommand.PutHook("pager", FROZEN, "http://pager/", 0));
+        List<Long> freezes = happen(FROZEN, LISTED + 1, 10);
+        assertEquals(0, backlogs());
+
+        script.run(new LeaderCommand.RaiseFormatLevel(epoch, EntryCodec.LEVEL_OF_BOUNDED_WORK));
+        happen(REGISTERED, LISTED, 10);
+
+        assertEquals(freezes.subList(1, freezes.size()), deliver("pager", Integer.MAX_VALUE));
+        assertEquals(1, missed("pager"));
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.parley.store.state;
 
-import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.CountedLimit.Unit;
 import dev.parley.store.data.Holding;
 import dev.parley.store.data.Limits;
@@ -26,13 +25,32 @@ final class NaiveAnswers {
     }
 
     void add(String holder, String id, long ageMillis, int size) {
-        byHolder.computeIfAbsent(holder, none -> new ArrayDeque<>()).add(new Response(id, ageMillis, size));
-        bytes.merge(holder, (long) size, Long::sum);
-        ids.add(id);
-        for (var limit : List.of(CountedLimit.REMEMBERED_RESPONSE_BYTES, CountedLimit.REMEMBERED_RESPONSES)) {
-            while (used(limit.unit()) > limit.max()) {
-                removeOldest(holdings(limit.unit()).getFirst().user());
+        long bytesMax = Math.max(Limits.REMEMBERED_ANSWERS_BYTES_MAX, used(Unit.BYTES) - size);
+        long itemsMax = Math.max(Limits.REMEMBERED_ANSWERS_MAX, used(Unit.ITEMS) - 1);
+        append(holder, new Response(id, ageMillis, size));
+        evictAbove(Unit.BYTES, bytesMax);
+        evictAbove(Unit.ITEMS, itemsMax);
+    }
+
+    /** Moves the responses of another pool into this one, regardless of the limits. */
+    void takeOver(NaiveAnswers other) {
+        other.byHolder.forEach((holder, responses) -> {
+            while (!responses.isEmpty()) {
+                append(holder, responses.getFirst());
+                other.removeOldest(holder);
             }
+        });
+    }
+
+    private void append(String holder, Response response) {
+        byHolder.computeIfAbsent(holder, none -> new ArrayDeque<>()).add(response);
+        bytes.merge(holder, (long) response.bytes(), Long::sum);
+        ids.add(response.id());
+    }
+
+    private void evictAbove(Unit unit, long max) {
+        while (used(unit) > max) {
+            removeOldest(holdings(unit).getFirst().user());
         }
     }
 

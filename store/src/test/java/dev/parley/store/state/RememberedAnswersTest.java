@@ -10,6 +10,7 @@ import dev.parley.store.command.Command;
 import dev.parley.store.command.Command.LeaseChoice;
 import dev.parley.store.command.Command.Operation;
 import dev.parley.store.command.Command.Precondition;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.Submission;
@@ -20,11 +21,18 @@ import dev.parley.store.data.Limits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class RememberedAnswersTest {
     private final StateScript script = new StateScript();
+    private final long epoch = script.leadUpgraded();
+
+    @BeforeEach
+    void useNewestLevel() {
+        script.run(new LeaderCommand.RaiseFormatLevel(epoch, EntryCodec.FORMAT_LEVEL));
+    }
 
     @Test
     void theSameRequestAgainIsAnsweredAndNotDoneAgain() {
@@ -81,48 +89,44 @@ final class RememberedAnswersTest {
 
     @Test
     void anAnswerIsKeptForTenMinutesAndNoLonger() {
-        long epoch = script.lead();
-        tick(epoch, 0);
+        tick(0);
         script.run(once("k", put("a", "1")));
 
-        ticksOfTenSeconds(epoch, 60);
+        ticksOfTenSeconds(60);
         assertInstanceOf(Outcome.Replayed.class, script.run(once("k", put("a", "1"))));
-        tick(epoch, Duration.ofMinutes(10).toMillis() + 1);
+        tick(Duration.ofMinutes(10).toMillis() + 1);
         assertInstanceOf(Outcome.Stored.class, script.run(once("k", put("a", "1"))));
     }
 
     @Test
     void aLeaderWhoseClockJumpsDoesNotMakeTheClusterForget() {
-        long epoch = script.lead();
-        tick(epoch, 0);
+        tick(0);
         script.run(once("k", put("a", "1")));
 
-        tick(epoch, Duration.ofDays(4_000).toMillis());
-        tick(epoch, 0);
-        tick(epoch, Duration.ofDays(4_000).toMillis());
+        tick(Duration.ofDays(4_000).toMillis());
+        tick(0);
+        tick(Duration.ofDays(4_000).toMillis());
         assertInstanceOf(Outcome.Replayed.class, script.run(once("k", put("a", "1"))));
     }
 
     @Test
     void whatWasAnsweredBeforeTheFirstTickIsKeptForTenMinutesToo() {
         script.run(once("k", put("a", "1")));
-        long epoch = script.lead();
-        tick(epoch, 0);
+        tick(0);
 
-        ticksOfTenSeconds(epoch, 60);
+        ticksOfTenSeconds(60);
         assertInstanceOf(Outcome.Replayed.class, script.run(once("k", put("a", "1"))));
     }
 
     @Test
     void aTickForgetsWhatIsTooOldAndLeavesNoCellBehind() {
-        long epoch = script.lead();
-        tick(epoch, 0);
+        tick(0);
         for (int i = 0; i < 10; i++) {
             script.run(once("k" + i, put("a", "1")));
         }
         assertEquals(20, answerCells());
 
-        ticksOfTenSeconds(epoch, 61);
+        ticksOfTenSeconds(61);
         assertEquals(0, answerCells());
     }
 
@@ -172,19 +176,19 @@ final class RememberedAnswersTest {
         return Optional.of(new Idempotency(key, Bytes.utf8(fingerprint)));
     }
 
-    private void tick(long epoch, long atMillis) {
+    private void tick(long atMillis) {
         assertEquals(new Outcome.Acknowledged(), script.run(new LeaderCommand.Tick(epoch, atMillis)));
     }
 
-    private void ticksOfTenSeconds(long epoch, int count) {
+    private void ticksOfTenSeconds(int count) {
         for (int i = 1; i <= count; i++) {
-            tick(epoch, i * 10_000L);
+            tick(i * 10_000L);
         }
     }
 
     private long answerCells() {
         return script.map.cellNames().stream()
-                .filter(name -> name.startsWith("answer/") || name.startsWith("answered/"))
+                .filter(name -> name.startsWith("answer/") || name.startsWith("share-item/answer/"))
                 .count();
     }
 }

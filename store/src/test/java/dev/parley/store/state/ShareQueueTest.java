@@ -51,7 +51,7 @@ final class ShareQueueTest {
                 case 2, 3 -> assertEquals(evict(unit, holder), queue.evict(unit, holder));
                 case 4 -> assertExpiry(queue, age - 20L - random.nextInt(200));
                 default -> {
-                    int bytes = random.nextInt(100);
+                    int bytes = 1 + random.nextInt(100);
                     Bytes reference = Bytes.utf8("item" + age);
                     oldestFirst.add(new Held(holder, queue.add(holder, age, bytes, reference), age, bytes, reference));
                 }

@@ -16,6 +16,7 @@ import dev.parley.store.command.LogEntry;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.OutcomeCodec;
 import dev.parley.store.command.Submission;
+import dev.parley.store.data.Bytes;
 import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Holding;
 import dev.parley.store.data.StateMap;
@@ -28,6 +29,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,6 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Remembered responses in a cluster that several users share. Each test begins one level below the shares. */
 final class SharedAnswersTest {
@@ -57,7 +60,7 @@ final class SharedAnswersTest {
     }
 
     private void upgrade() {
-        cluster.raise(EntryCodec.LEVEL_OF_SHARES);
+        cluster.raise(EntryCodec.FORMAT_LEVEL);
     }
 
     private void flood(String user) {
@@ -103,7 +106,7 @@ final class SharedAnswersTest {
     }
 
     @Test
-    void aFloodAfterTheUpgradeOfAFullClusterTakesNoOlderResponse() {
+    void atLevel23AFloodTakesNoResponseFromBeforeTheUpgrade() {
         flood("ann");
         script.answers(Submission.of(cluster.raising(EntryCodec.LEVEL_OF_SHARES)), once("ann", "last", SMALL));
         List<String> before = answerCells();
@@ -118,10 +121,70 @@ final class SharedAnswersTest {
     }
 
     @Test
+    void twoFullOrdersShrinkToOneLimitByAFewResponsesForEachCommand() {
+        flood("ann");
+        cluster.raise(EntryCodec.LEVEL_OF_SHARES);
+        flood("greedy");
+        upgrade();
+        CountedLimit limit = CountedLimit.REMEMBERED_RESPONSE_BYTES;
+        assertTrue(limits().used(limit).orElseThrow() > 1.99 * limit.max());
+
+        for (int i = 0; i < FLOOD; i++) {
+            long before = limits().used(CountedLimit.REMEMBERED_RESPONSES).orElseThrow();
+            script.run(once("bob", "k" + i, LARGE));
+            assertTrue(limits().used(CountedLimit.REMEMBERED_RESPONSES).orElseThrow() >= before - 2);
+        }
+        assertTrue(limits().used(limit).orElseThrow() <= limit.max());
+        assertTrue(isRemembered("ann", "k" + (FLOOD - 1)));
+
+        cluster.tick(61);
+        assertEquals(List.of(), answerCells());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 50})
+    void withoutEnforcementAWriteTouchesNoMoreCellsThanAtLevel23(int batchSize) {
+        cluster.raise(EntryCodec.LEVEL_OF_SHARES);
+        cluster.setMode(Access.Mode.OFF);
+        CellAccess before = cellAccessOfPuts(batchSize);
+        upgrade();
+        CellAccess besideFormerAnswers = cellAccessOfPuts(batchSize);
+        cluster.tick(61);
+        CellAccess after = cellAccessOfPuts(batchSize);
+
+        for (CellAccess access : List.of(besideFormerAnswers, after)) {
+            assertTrue(access.reads() <= before.reads() && access.writes() <= before.writes(), access + " " + before);
+        }
+    }
+
+    private record CellAccess(long reads, long writes) {}
+
+    /** Of the second of two batches, because the first one fills the cache. */
+    private CellAccess cellAccessOfPuts(int count) {
+        List<String> calls = new ArrayList<>();
+        var counting = (StateMap) Proxy.newProxyInstance(
+                StateMap.class.getClassLoader(), new Class<?>[] {StateMap.class}, (proxy, method, arguments) -> {
+                    calls.add(method.getName());
+                    return method.invoke(script.map, arguments);
+                });
+        for (int batch = 0; batch < 2; batch++) {
+            calls.clear();
+            List<Submission> puts = IntStream.range(0, count)
+                    .mapToObj(i -> new Submission.Idempotency("k" + keys++, Bytes.utf8("f")))
+                    .map(key -> new Submission(StateScript.put("a", "1"), "", Optional.of(key), List.of()))
+                    .toList();
+            script.applyTo(counting, new LogEntry.Batch(script.writer, ++script.batches, script.clockMillis, puts));
+        }
+        return new CellAccess(
+                calls.stream().filter(name -> name.startsWith("cell")).count(),
+                calls.stream().filter(name -> name.endsWith("Cell")).count());
+    }
+
+    @Test
     void aResponseFromBeforeUsersHadIdentitiesSurvivesAnUpgradeToTheShares() {
         var old = new TeamCluster(EntryCodec.LEVEL_OF_PLANS - 1, EntryCodec.FORMAT_LEVEL);
         old.script.run(once("ann", "pay", SMALL));
-        old.raise(EntryCodec.LEVEL_OF_SHARES);
+        old.raise(EntryCodec.FORMAT_LEVEL);
 
         assertInstanceOf(Outcome.Replayed.class, old.script.run(once("ann", "pay", SMALL)));
     }
@@ -194,10 +257,15 @@ final class SharedAnswersTest {
         var model = new Model();
         model.send("ann", "early", 100, SMALL);
         model.send("bob", "early", FLOOD, LARGE);
-        upgrade();
+        cluster.raise(EntryCodec.LEVEL_OF_SHARES);
         model.hasShares = true;
         model.send("greedy", "early", 95_000, SMALL);
         for (int step = 0; step < 60; step++) {
+            if (step == seed % 4 * 12) {
+                upgrade();
+                model.shared.takeOver(model.common);
+                model.hasOneOrder = true;
+            }
             String user = USERS.get(random.nextInt(1 + random.nextInt(USERS.size())));
             String prefix = "p" + random.nextInt(20);
             switch (random.nextInt(14)) {
@@ -234,6 +302,7 @@ final class SharedAnswersTest {
         final Map<String, Integer> generations = new HashMap<>();
         final List<Sent> sent = new ArrayList<>();
         boolean hasShares;
+        boolean hasOneOrder;
 
         String idOf(String user, String key) {
             return user + "/" + generations.getOrDefault(user, 0) + "/" + key;
@@ -259,7 +328,8 @@ final class SharedAnswersTest {
                     if (!has(user, key)) {
                         int bytes = BYTES_BESIDE_OUTCOME
                                 + OutcomeCodec.encode(outcome).size();
-                        (hasShares ? shared : common).add(hasShares ? user : "", idOf(user, key), age, bytes);
+                        (hasShares || hasOneOrder ? shared : common)
+                                .add(hasShares ? user : "", idOf(user, key), age, bytes);
                         sent.add(new Sent(user, key));
                     }
                 }
@@ -271,9 +341,13 @@ final class SharedAnswersTest {
             common.expire(ClusterClock.ageMillis(script.map));
             for (var limit : List.of(CountedLimit.REMEMBERED_RESPONSES, CountedLimit.REMEMBERED_RESPONSE_BYTES)) {
                 assertEquals(
-                        (hasShares ? shared : common).used(limit.unit()),
+                        shared.used(limit.unit()) + common.used(limit.unit()),
                         limits().used(limit).orElseThrow());
-                assertEquals(shared.holdings(limit.unit()), limits().largestHolders(limit, USERS.size()));
+                assertEquals(
+                        shared.holdings(limit.unit()).stream()
+                                .filter(holding -> !holding.user().isEmpty())
+                                .toList(),
+                        limits().largestHolders(limit, USERS.size()));
             }
         }
 

@@ -35,14 +35,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The reserves and evictions that begin at {@link EntryCodec#LEVEL_OF_SHARES}. Each test begins one level below. */
+/** The reserves and evictions that begin at {@link EntryCodec#LEVEL_OF_SHARES}. Each test upgrades from below to the newest level. */
 final class SharedLimitsTest {
     private final TeamCluster cluster = new TeamCluster(EntryCodec.LEVEL_OF_SHARES - 1, EntryCodec.FORMAT_LEVEL);
     private final StateScript script = cluster.script;
     private int names;
 
     private void upgrade() {
-        cluster.raise(EntryCodec.LEVEL_OF_SHARES);
+        cluster.raise(EntryCodec.FORMAT_LEVEL);
     }
 
     private LimitCheck limits() {

@@ -82,8 +82,8 @@ final class StoredRecordsTest {
             view.Members.put view.Processes.encode view.Processes.keyOf view.Processes.recordKey
             view.Protections.freezeKey view.Protections.protectionKey view.Protections$Freeze.encode view.Protections$Protection.encode
             view.Quotas.encode view.Quotas.keyOf view.Quotas.putProgress view.Quotas.putUsed
-            view.RememberedAnswers.cellOf view.RememberedAnswers$Answer.encode view.RememberedAnswers$Order.writeTo
-            view.RememberedAnswers$Place.encode view.RestartHistory.add view.Review.encode
+            view.RememberedAnswers.cellOf view.RememberedAnswers$Answer.encode view.FormerAnswers$Order.writeTo
+            view.FormerAnswers$Place.encode view.RestartHistory.add view.Review.encode
             view.Reviews.changeKeyOf view.Reviews.encode view.Reviews.keyOf view.RevisionAges.write view.Rollout.encode view.RolloutPart.write
             view.Rollouts.keyOf view.Rollouts.putUnderWay view.Rollouts$Reader.encode view.Rollouts$Tally.encode
             view.ShareAccounts$Account.encode view.ShareQueue$Link.encode view.Workers.put

@@ -49,6 +49,10 @@ final class TeamCluster {
         epoch = script.index;
     }
 
+    long epoch() {
+        return epoch;
+    }
+
     Command raising(int level) {
         return new LeaderCommand.RaiseFormatLevel(epoch, level);
     }

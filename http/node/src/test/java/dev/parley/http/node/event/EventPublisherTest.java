@@ -226,11 +226,9 @@ final class EventPublisherTest {
     }
 
     @Test
-    void aHookKeepsABacklogOfItsNodesEventsAndShowsHowManyItHasMissed() {
+    void evenWithoutEnforcementAHookKeepsABacklogOfItsNodesEventsAndShowsHowManyItHasMissed() {
         node.useNewestFormat();
         String ann = administrator("ann");
-        send(ann, "PUT /v1/access {'mode':'enforce'}");
-        await().atMost(PATIENCE).until(() -> server.get("/v1/status").status() == 401);
         String url = "http://127.0.0.1:" + target.getAddress().getPort();
         send(ann, "PUT /v1/hooks/own {'event':'degraded','url':'" + url + "/'}");
         refusals.set(Integer.MAX_VALUE);
