@@ -948,6 +948,10 @@ schemas:
     directory: The directory whose disk is nearly full
     free_bytes: The free space, in bytes
     reserve_bytes: The space that the node keeps free, in bytes
+    rewrite_bytes: How much of that space the node has added to `storage.reserve`, so that it can rewrite its largest table
+    history_bytes: An estimate of the history that a compaction to the newest revision would free, in bytes. Absent until the node has sampled its tables
+    compacted_bytes: An estimate of the history that is compacted but not yet freed, in bytes
+    needed_bytes: The free space that the node needs in order to free all compacted history, in bytes
   Member:
     chat: Present if the member's copy of the chat is not current
     id: The name of the node

@@ -354,7 +354,7 @@ schemas:
   HistoryConflict: {common_revision: integer, local: HistorySide, remote: HistorySide}
   HistorySide: {node: text, url: text, directory: text, revision: integer, active: boolean}
   DiskIo: {state: text, stalled_files: [text], oldest_call_micros: integer, fsync_mean_micros: integer, fsync_max_micros: integer}
-  DiskShortage: {directory: text, free_bytes: integer, reserve_bytes: integer}
+  DiskShortage: {directory: text, free_bytes: integer, reserve_bytes: integer, (rewrite_bytes): integer, (history_bytes): integer, (compacted_bytes): integer, (needed_bytes): integer}
   Member: {id: text, (incarnation): text, url: text, (version): text, state: text, (voter): boolean, (applied_revision): integer, labels: {"*": text}, (since): time, store: text, format_level: integer, durable_index: integer, (disk_io): DiskIo, (chat): ChatCopy}
   DiskSpace: {free_bytes: integer, total_bytes: integer}
   LimitUsage: {limit: text, scope: text, used: integer, max: integer, remedy: text, (when_full): text, (release): text, (holders): [LimitHolder]}

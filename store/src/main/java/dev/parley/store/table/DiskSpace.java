@@ -1,46 +1,45 @@
 package dev.parley.store.table;
 
-import dev.parley.store.storage.DiskShortage;
-import dev.parley.store.storage.StateStore.Room;
 import dev.parley.store.table.file.Disk;
-import java.nio.file.Path;
+import dev.parley.store.table.file.TableInfo;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.LongSummaryStatistics;
 
-/** How much space the disk has, as of at most half a second ago. Confined to the owner thread, but for the questions. */
+/** How much space the disk has, as of at most half a second ago. Confined to the owner thread, except for {@link #budget}. */
 final class DiskSpace {
     private static final long POLL_NANOS = Duration.ofMillis(500).toNanos();
 
+    private final Disk disk;
+    private final Catalog catalog;
     private final long reserveBytes;
-    private volatile long freeBytes;
+    private volatile DiskBudget budget;
     private boolean polled;
     private long polledNanos;
 
     /** @param reserveBytes free space below which nothing that takes space may be proposed */
-    DiskSpace(Disk disk, long reserveBytes) {
+    DiskSpace(Disk disk, Catalog catalog, long reserveBytes) {
+        this.disk = disk;
+        this.catalog = catalog;
         this.reserveBytes = reserveBytes;
-        this.freeBytes = disk.freeBytes();
+        this.budget = measure();
     }
 
-    Room room() {
-        long free = freeBytes;
-        if (free >= reserveBytes) {
-            return Room.ENOUGH;
-        }
-        return free >= reserveBytes / 2 ? Room.SHORT : Room.SPENT;
+    DiskBudget budget() {
+        return budget;
     }
 
-    /** @param directory on this disk */
-    Optional<DiskShortage> shortage(Path directory) {
-        long free = freeBytes;
-        return free >= reserveBytes ? Optional.empty() : Optional.of(new DiskShortage(directory, free, reserveBytes));
-    }
-
-    void poll(Disk disk, long nowNanos) {
+    void poll(long nowNanos) {
         if (!polled || nowNanos - polledNanos >= POLL_NANOS) {
             polled = true;
             polledNanos = nowNanos;
-            freeBytes = disk.freeBytes();
+            budget = measure();
         }
+    }
+
+    private DiskBudget measure() {
+        LongSummaryStatistics sizes = catalog.manifest().tables().stream()
+                .mapToLong(TableInfo::totalBytes)
+                .summaryStatistics();
+        return new DiskBudget(disk.freeBytes(), reserveBytes, sizes.getSum(), Math.max(0, sizes.getMax()));
     }
 }

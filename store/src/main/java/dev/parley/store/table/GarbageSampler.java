@@ -1,21 +1,20 @@
 package dev.parley.store.table;
 
-import dev.parley.store.table.file.BloomFilter;
 import dev.parley.store.table.file.EncodedKeys;
 import dev.parley.store.table.file.StoredValue;
 import dev.parley.store.table.file.Table;
+import dev.parley.store.table.file.TableInfo;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 
 /**
- * Estimates how much a merge of the oldest tables would drop, at a cost that does not depend on their size. One thread at a time may use it.
+ * Estimates how much merges would drop of the oldest tables, at a cost that does not depend on their size. One thread at a time may use it.
  *
  * <p>A table is read once, to draw a sample of its entries in which each byte has the same chance. A few large values among many small ones
  * are therefore not overlooked. Tables are immutable, so the sample stays valid, and an estimate only looks up whether each sampled entry
@@ -29,7 +28,27 @@ final class GarbageSampler {
      * @param marker whether the entry marks a deleted key or a removed cell
      * @param bytes how much of the table the sample stands for
      */
-    private record Sample(byte[] key, boolean marker, long bytes) {}
+    private record Sample(byte[] key, boolean marker, long bytes) {
+        MergeEstimate estimate(boolean isKept) {
+            return isKept ? new MergeEstimate(bytes, 0) : new MergeEstimate(0, bytes);
+        }
+    }
+
+    /**
+     * @param alone what a merge would do with the table if the older tables stayed as they are
+     * @param withOlder what a merge together with all older tables would do with it; that merge needs no markers
+     */
+    record TableGarbage(TableInfo info, MergeEstimate alone, MergeEstimate withOlder) {
+        /** For a table that has not been sampled. */
+        static TableGarbage none(TableInfo info) {
+            var allKept = new MergeEstimate(info.totalBytes(), 0);
+            return new TableGarbage(info, allKept, allKept);
+        }
+
+        long freedBytes() {
+            return info.totalBytes() - withOlder.keptOf(info.totalBytes());
+        }
+    }
 
     private Map<Table, List<Sample>> samples = Map.of();
 
@@ -37,25 +56,27 @@ final class GarbageSampler {
      * @param tables newest first, and including the oldest table of the store; the caller holds them
      * @throws CancellationException when {@code stopped} returns true
      */
-    MergeEstimate estimate(List<Table> tables, long compactionRevision, BooleanSupplier stopped) {
+    List<TableGarbage> estimate(List<Table> tables, long compactionRevision, BooleanSupplier stopped) {
         Map<Table, List<Sample>> current = new HashMap<>();
-        long kept = 0;
-        long dropped = 0;
+        List<TableGarbage> found = new ArrayList<>();
         for (int i = 0; i < tables.size(); i++) {
             Table table = tables.get(i);
             List<Sample> known = samples.get(table);
             List<Sample> drawn = known == null ? draw(table, stopped) : known;
             current.put(table, drawn);
+            List<Table> older = tables.subList(i + 1, tables.size());
+            MergeEstimate alone = MergeEstimate.NOTHING;
+            MergeEstimate withOlder = MergeEstimate.NOTHING;
             for (Sample sample : drawn) {
-                if (isKept(sample, tables.subList(0, i + 1), compactionRevision)) {
-                    kept += sample.bytes();
-                } else {
-                    dropped += sample.bytes();
-                }
+                boolean isKept = isKept(sample, tables, i, List.of(), compactionRevision);
+                withOlder = withOlder.plus(sample.estimate(isKept));
+                alone = alone.plus(sample.estimate(
+                        isKept || sample.marker() && isKept(sample, tables, i, older, compactionRevision)));
             }
+            found.add(new TableGarbage(table.info(), alone, withOlder));
         }
         samples = current;
-        return new MergeEstimate(kept, dropped);
+        return found;
     }
 
     /** Picks a random byte from each stride. A fixed offset could keep hitting the same version of keys with equal histories. */
@@ -89,34 +110,20 @@ final class GarbageSampler {
         return key[0] == EncodedKeys.VERSION ? stored.isTombstone() : stored.kind() == StoredValue.REMOVED;
     }
 
-    /** @param tables the sample's table and those that are newer, newest first */
-    private static boolean isKept(Sample sample, List<Table> tables, long compactionRevision) {
-        MergeRetention retention = MergeRetention.withOldest(compactionRevision);
+    /**
+     * @param index of the sample's table
+     * @param older the older tables that stay out of the merge
+     */
+    private static boolean isKept(
+            Sample sample, List<Table> tables, int index, List<Table> older, long compactionRevision) {
         byte[] key = sample.key();
+        // A table can hold several versions of a key, so the sample's own table may supersede a version.
+        List<Table> newer = tables.subList(0, key[0] == EncodedKeys.VERSION ? index + 1 : index);
+        MergeRetention retention = MergeRetention.between(newer, older, compactionRevision);
         return switch (key[0]) {
-            case EncodedKeys.VERSION -> {
-                // The retention expects to have seen the version that supersedes this one.
-                newest(tables, EncodedKeys.atRevision(key, compactionRevision))
-                        .filter(found -> EncodedKeys.revisionOf(found) > EncodedKeys.revisionOf(key))
-                        .ifPresent(found -> retention.keepsVersion(found, false));
-                yield retention.keepsVersion(key, sample.marker());
-            }
+            case EncodedKeys.VERSION -> retention.keepsVersion(key, sample.marker());
             case EncodedKeys.REVISION -> retention.keepsRecord(EncodedKeys.recordedRevision(key));
-            default ->
-                !sample.marker()
-                        && newest(tables.subList(0, tables.size() - 1), key).isEmpty();
+            default -> retention.keepsCell(key, sample.marker());
         };
-    }
-
-    /** Finds the first entry at or after an encoded key that belongs to the same key or cell, without reading its value. */
-    private static Optional<byte[]> newest(List<Table> tables, byte[] from) {
-        long hash = BloomFilter.hash(from, EncodedKeys.subjectLength(from));
-        for (Table table : tables) {
-            Optional<byte[]> found = table.mayHold(hash) ? table.firstKeyFrom(from) : Optional.empty();
-            if (found.isPresent() && EncodedKeys.sameSubject(found.get(), from)) {
-                return found;
-            }
-        }
-        return Optional.empty();
     }
 }

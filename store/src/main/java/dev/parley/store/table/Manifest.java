@@ -57,12 +57,12 @@ record Manifest(UUID store, Optional<UUID> log, Position position, List<TableInf
                 Stream.concat(table.stream(), tables.stream()).toList());
     }
 
-    /** After a merge of {@code merged}, which are neighbours, into one or, when nothing was left, none. */
-    Manifest withMerged(List<TableInfo> merged, Optional<TableInfo> table) {
+    /** After a merge of {@code merged}, which are neighbours, into any number of tables, newest first. */
+    Manifest withMerged(List<TableInfo> merged, List<TableInfo> written) {
         List<TableInfo> left = new ArrayList<>(tables);
         int at = left.indexOf(merged.getFirst());
         left.subList(at, at + merged.size()).clear();
-        table.ifPresent(info -> left.add(at, info));
+        left.addAll(at, written);
         return new Manifest(store, log, position, List.copyOf(left));
     }
 

@@ -7,11 +7,23 @@ import java.util.function.BooleanSupplier;
 
 /** How much a merge would keep of tables, and how much it would get rid of, in bytes of keys and contents. */
 record MergeEstimate(long keptBytes, long droppedBytes) {
+    static final MergeEstimate NOTHING = new MergeEstimate(0, 0);
+
     /** Goes through all of it, as the merge would. */
     static MergeEstimate of(List<Table> tables, MergeRetention retention, BooleanSupplier stopped) {
         Count count = new Count();
         new MergeScan(tables, retention, stopped).run(count);
         return new MergeEstimate(count.kept, count.dropped);
+    }
+
+    MergeEstimate plus(MergeEstimate other) {
+        return new MergeEstimate(keptBytes + other.keptBytes, droppedBytes + other.droppedBytes);
+    }
+
+    /** How much of the tables' files stays. An estimate counts keys and contents, so the files' overhead is shared out in proportion. */
+    long keptOf(long fileBytes) {
+        long counted = keptBytes + droppedBytes;
+        return counted == 0 ? fileBytes : (long) Math.ceil((double) fileBytes * keptBytes / counted);
     }
 
     /** When a third of it goes. What stays otherwise makes the files half as large again as they need be. */

@@ -1,5 +1,6 @@
 package dev.parley.store.table;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -7,6 +8,9 @@ import java.util.Optional;
  * Which tables to merge next, by their sizes. Only neighbours are merged: a table must stay newer than all behind it.
  * Sizes fall into tiers, each four times the one below; when enough tables of one tier stand together, with at most
  * smaller ones between them, they become one table of the next. Each entry is so rewritten about once a tier.
+ *
+ * <p>No merge writes more than the {@link DiskBudget} allows. Tables above half of that limit are <i>full</i>: they cannot be merged with
+ * each other, so they do not count towards the number of tables that calls for a merge.
  *
  * @param from index of the first table, counted from the newest
  * @param to index behind the last one
@@ -28,15 +32,44 @@ record MergePlan(int from, int to) {
     }
 
     /** @param sizesBytes newest first */
-    static Optional<MergePlan> choose(List<Long> sizesBytes, int width, int countMax) {
+    static Optional<MergePlan> choose(List<Long> sizesBytes, int width, int countMax, long bytesMax) {
         int[] tiers = sizesBytes.stream().mapToInt(MergePlan::tier).toArray();
         for (int tier = 0; tier <= highest(tiers); tier++) {
-            Optional<MergePlan> plan = ofTier(tiers, tier, width);
-            if (plan.isPresent()) {
-                return plan;
+            for (MergePlan run : ofTier(tiers, tier, width)) {
+                Optional<MergePlan> plan = run.within(bytesMax, sizesBytes, tier);
+                if (plan.isPresent()) {
+                    return plan;
+                }
             }
         }
-        return sizesBytes.size() > countMax ? Optional.of(cheapest(sizesBytes, width)) : Optional.empty();
+        return sizesBytes.stream().filter(size -> !isFull(size, bytesMax)).count() > countMax
+                ? Optional.of(cheapest(sizesBytes, width)).filter(plan -> plan.bytes(sizesBytes) <= bytesMax)
+                : Optional.empty();
+    }
+
+    static boolean isFull(long sizeBytes, long bytesMax) {
+        return sizeBytes > bytesMax / 2;
+    }
+
+    private long bytes(List<Long> sizesBytes) {
+        return sizesBytes.subList(from, to).stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** The oldest part of this run that is not too large, and still joins two tables of the tier. */
+    private Optional<MergePlan> within(long bytesMax, List<Long> sizesBytes, int tier) {
+        for (int end = to; end > from; end--) {
+            int start = end;
+            int ofTier = 0;
+            for (long left = bytesMax; start > from && sizesBytes.get(start - 1) <= left; start--) {
+                long size = sizesBytes.get(start - 1);
+                left -= size;
+                ofTier += tier(size) == tier ? 1 : 0;
+            }
+            if (ofTier >= 2) {
+                return Optional.of(new MergePlan(start, end));
+            }
+        }
+        return Optional.empty();
     }
 
     private static int tier(long sizeBytes) {
@@ -55,14 +88,15 @@ record MergePlan(int from, int to) {
         return highest;
     }
 
-    /** Neighbours of no higher tier, enough of them of this one. */
-    private static Optional<MergePlan> ofTier(int[] tiers, int tier, int width) {
+    /** The runs of neighbours of no higher tier, enough of them of this one. */
+    private static List<MergePlan> ofTier(int[] tiers, int tier, int width) {
+        List<MergePlan> runs = new ArrayList<>();
         int from = 0;
         int ofTier = 0;
         for (int at = 0; at <= tiers.length; at++) {
             if (at == tiers.length || tiers[at] > tier) {
                 if (ofTier >= width) {
-                    return Optional.of(new MergePlan(from, at));
+                    runs.add(new MergePlan(from, at));
                 }
                 from = at + 1;
                 ofTier = 0;
@@ -70,17 +104,14 @@ record MergePlan(int from, int to) {
                 ofTier++;
             }
         }
-        return Optional.empty();
+        return runs;
     }
 
     private static MergePlan cheapest(List<Long> sizesBytes, int width) {
         int best = 0;
         long bestBytes = Long.MAX_VALUE;
         for (int from = 0; from + width <= sizesBytes.size(); from++) {
-            long bytes = 0;
-            for (long size : sizesBytes.subList(from, from + width)) {
-                bytes += size;
-            }
+            long bytes = new MergePlan(from, from + width).bytes(sizesBytes);
             if (bytes < bestBytes) {
                 best = from;
                 bestBytes = bytes;

@@ -2,7 +2,10 @@ package dev.parley.store.table;
 
 import dev.parley.store.table.file.BloomFilter;
 import dev.parley.store.table.file.EncodedKeys;
+import dev.parley.store.table.file.Table;
+import java.util.List;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 
 /**
  * Which entries a merge keeps. Asked in the order of encoded keys: of each key the newest version first.
@@ -15,11 +18,13 @@ import java.util.function.LongPredicate;
  *   <li>The records from the compaction revision on.
  *   <li>That a cell was removed, while an older table outside of the merge may hold it.
  * </ul>
+ *
+ * <p>A merge that reclaims space also drops the versions and cells that newer tables outside of the merge supersede.
  */
 final class MergeRetention {
     private final long compactionRevision;
-    private final boolean withOldest;
-    private final LongPredicate olderMayHold;
+    private final Predicate<byte[]> olderMayHold;
+    private final Predicate<byte[]> isSuperseded;
     private byte[] key = {};
     private boolean settled;
 
@@ -29,14 +34,30 @@ final class MergeRetention {
      * @param olderMayHold whether a table older than those in the merge may hold the subject of this hash
      */
     MergeRetention(long compactionRevision, boolean withOldest, LongPredicate olderMayHold) {
-        this.compactionRevision = compactionRevision;
-        this.withOldest = withOldest;
-        this.olderMayHold = olderMayHold;
+        this(
+                compactionRevision,
+                key -> !withOldest && olderMayHold.test(BloomFilter.hash(key, EncodedKeys.subjectLength(key))),
+                key -> false);
     }
 
-    /** The retention of a merge that includes the oldest table. */
-    static MergeRetention withOldest(long compactionRevision) {
-        return new MergeRetention(compactionRevision, true, hash -> false);
+    private MergeRetention(long compactionRevision, Predicate<byte[]> olderMayHold, Predicate<byte[]> isSuperseded) {
+        this.compactionRevision = compactionRevision;
+        this.olderMayHold = olderMayHold;
+        this.isSuperseded = isSuperseded;
+    }
+
+    /**
+     * The retention of a merge that searches the tables around it. The oldest tables may never be merged with it, so a tombstone that was
+     * kept for a false match of their Bloom filters would stay for good.
+     *
+     * @param newer some or all of the newer tables, newest first; they must be durable
+     * @param older all older tables
+     */
+    static MergeRetention between(List<Table> newer, List<Table> older, long compactionRevision) {
+        return new MergeRetention(
+                compactionRevision,
+                key -> TableSearch.holdSubject(older, key),
+                key -> TableSearch.supersede(newer, key, compactionRevision));
     }
 
     boolean keepsVersion(byte[] version, boolean tombstone) {
@@ -52,18 +73,14 @@ final class MergeRetention {
         }
         settled = true;
         boolean atCompaction = EncodedKeys.revisionOf(version) == compactionRevision;
-        return !tombstone || atCompaction || mayBeOlder(version);
-    }
-
-    private boolean mayBeOlder(byte[] encoded) {
-        return !withOldest && olderMayHold.test(BloomFilter.hash(encoded, EncodedKeys.subjectLength(encoded)));
+        return (!tombstone || atCompaction || olderMayHold.test(version)) && !isSuperseded.test(version);
     }
 
     boolean keepsRecord(long revision) {
         return revision >= compactionRevision;
     }
 
-    boolean keepsRemovedCell(byte[] cell) {
-        return mayBeOlder(cell);
+    boolean keepsCell(byte[] cell, boolean removed) {
+        return (!removed || olderMayHold.test(cell)) && !isSuperseded.test(cell);
     }
 }

@@ -6,14 +6,19 @@ import dev.parley.store.table.file.StoredValue;
 import dev.parley.store.table.file.Table;
 import dev.parley.store.table.file.TableInfo;
 import dev.parley.store.table.file.TableWriter;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes one table of several neighbours, entry by entry, so that its memory does not grow with them. In the background.
  *
+ * <p>It can also split its output into several tables, which take the place of the neighbours in the order in which they were written.
+ * Their entries do not overlap, and a key's newer versions come first, so readers need not know that the tables belong together.
+ *
  * @param tables newest first; held until it has ended
+ * @param partBytes the size at which another table begins, or {@link #ONE_TABLE}
  * @param stopped asked now and then; a merge that is to stop leaves its files to the next open
  * @param afterPage may pause the merge
  */
@@ -23,69 +28,117 @@ record MergeRun(
         int spillBytes,
         List<Table> tables,
         MergeRetention retention,
+        long partBytes,
         BooleanSupplier stopped,
         Runnable afterPage) {
-    /** @param merged held once, by whoever takes the result; absent when nothing was worth keeping */
-    record Merged(List<Table> tables, Optional<Table> merged) {
+    static final long ONE_TABLE = Long.MAX_VALUE;
+
+    /** Hardly any key or cell takes less space in a table. This bounds the size of a part's Bloom filter. */
+    private static final int SUBJECT_BYTES_MIN = 32;
+
+    /** @param merged newest first; each held once, by whoever takes the result; empty when nothing was worth keeping */
+    record Merged(List<Table> tables, List<Table> merged) {
         void discard() {
-            merged.ifPresent(Table::release);
+            merged.forEach(Table::release);
         }
     }
 
     Merged run() {
-        Optional<Table> merged = write().map(this::open);
+        List<TableInfo> written = write();
+        List<Table> merged = open(written);
         try {
             List<TableInfo> infos = tables.stream().map(Table::info).toList();
-            catalog.commit(manifest -> manifest.withMerged(infos, merged.map(Table::info)));
+            catalog.commit(manifest -> manifest.withMerged(infos, written));
         } catch (RuntimeException failure) {
-            merged.ifPresent(Table::release);
+            merged.forEach(Table::release);
             throw failure;
         }
         tables.forEach(table -> table.replaced(catalog::discard));
         return new Merged(tables, merged);
     }
 
-    private Table open(TableInfo info) {
+    private List<Table> open(List<TableInfo> written) {
+        List<Table> opened = new ArrayList<>();
         try {
-            return Table.open(disk, info);
+            written.forEach(info -> opened.add(Table.open(disk, info)));
+            return opened;
         } catch (StoreFailure failure) {
-            catalog.discard(info);
+            opened.forEach(Table::release);
+            written.forEach(catalog::discard);
             throw failure;
         }
     }
 
-    private Optional<TableInfo> write() {
-        long subjectsMax =
-                tables.stream().mapToLong(table -> table.info().subjects()).sum();
-        try (TableWriter writer = new TableWriter(disk, catalog.nextNumber(), spillBytes, subjectsMax, afterPage)) {
-            return write(writer);
-        }
-    }
-
-    private Optional<TableInfo> write(TableWriter writer) {
-        try {
-            new MergeScan(tables, retention, stopped).run(new MergeScan.Visitor() {
-                @Override
-                public void kept(byte[] key, StoredValue stored, Table table) {
-                    writer.copy(key, stored, table);
-                }
-
-                @Override
-                public void dropped(byte[] key, StoredValue stored) {}
-            });
-            if (writer.isEmpty()) {
-                writer.discard();
-                return Optional.empty();
-            }
-            return Optional.of(writer.finish());
-        } catch (StoreFailure failure) {
-            // The store goes on, so the files of repeated attempts would fill the disk.
+    private List<TableInfo> write() {
+        try (Parts parts = new Parts(this)) {
             try {
-                writer.discard();
-            } catch (StoreFailure alsoFailed) {
-                failure.addSuppressed(alsoFailed);
+                new MergeScan(tables, retention, stopped).run(parts);
+                parts.finishPart();
+                return parts.finished;
+            } catch (StoreFailure failure) {
+                // The store goes on, so the files of repeated attempts would fill the disk.
+                try {
+                    parts.discard();
+                } catch (StoreFailure alsoFailed) {
+                    failure.addSuppressed(alsoFailed);
+                }
+                throw failure;
             }
-            throw failure;
+        }
+    }
+
+    private TableWriter newWriter() {
+        long subjects =
+                tables.stream().mapToLong(table -> table.info().subjects()).sum();
+        return new TableWriter(
+                disk, catalog.nextNumber(), spillBytes, Math.min(subjects, partBytes / SUBJECT_BYTES_MIN), afterPage);
+    }
+
+    /** Writes the entries that are kept. A table begins with its first entry, so a merge that keeps nothing needs no space. */
+    private static final class Parts implements MergeScan.Visitor, AutoCloseable {
+        private final MergeRun run;
+        private final List<TableInfo> finished = new ArrayList<>();
+        private @Nullable TableWriter writer;
+
+        Parts(MergeRun run) {
+            this.run = run;
+        }
+
+        @Override
+        public void kept(byte[] key, StoredValue stored, Table table) {
+            TableWriter open = writer;
+            if (open == null
+                    || run.partBytes() != ONE_TABLE
+                            && open.writtenBytes() + MergeEstimate.bytesOf(key, stored) > run.partBytes()) {
+                finishPart();
+                open = run.newWriter();
+                writer = open;
+            }
+            open.copy(key, stored, table);
+        }
+
+        @Override
+        public void dropped(byte[] key, StoredValue stored) {}
+
+        void finishPart() {
+            if (writer != null) {
+                finished.add(writer.finish());
+                writer = null;
+            }
+        }
+
+        void discard() {
+            finished.forEach(run.catalog()::discard);
+            if (writer != null) {
+                writer.discard();
+            }
+        }
+
+        @Override
+        public void close() {
+            if (writer != null) {
+                writer.close();
+            }
         }
     }
 }

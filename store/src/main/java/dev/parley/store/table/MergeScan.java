@@ -117,7 +117,7 @@ final class MergeScan {
         return switch (key[0]) {
             case EncodedKeys.VERSION -> retention.keepsVersion(key, source.isTombstone());
             case EncodedKeys.REVISION -> retention.keepsRecord(EncodedKeys.recordedRevision(key));
-            default -> source.entry.getValue().kind() != StoredValue.REMOVED || retention.keepsRemovedCell(key);
+            default -> retention.keepsCell(key, source.entry.getValue().kind() == StoredValue.REMOVED);
         };
     }
 

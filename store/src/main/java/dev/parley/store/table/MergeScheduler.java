@@ -1,6 +1,7 @@
 package dev.parley.store.table;
 
 import dev.parley.store.storage.DamagedTables;
+import dev.parley.store.storage.DiskShortage.Garbage;
 import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.table.MergeRun.Merged;
 import dev.parley.store.table.file.Disk;
@@ -39,6 +40,7 @@ final class MergeScheduler {
     private Optional<BackgroundTask<Optional<Merged>>> merging = Optional.empty();
     private List<Table> heldForMerge = List.of();
     private boolean mergeMayBeDue = true;
+    private int mergeableTables;
     private long durableCompaction;
     private Optional<Rewrite> rewriteWanted = Optional.empty();
     private Optional<Rewrite> rewriting = Optional.empty();
@@ -128,6 +130,11 @@ final class MergeScheduler {
         return failures.damage();
     }
 
+    /** See {@link Reclaimer#garbage}. Any thread. */
+    Optional<Garbage> garbage() {
+        return reclaimer.garbage();
+    }
+
     /** See {@link TableStore#isolateTables}. */
     boolean isolateAll() {
         List<Table> tables = state.layers().tables();
@@ -149,10 +156,10 @@ final class MergeScheduler {
     void dropIsolated() {
         if (!toDrop.isEmpty()) {
             List<TableInfo> infos = toDrop.stream().map(Table::info).toList();
-            catalog.commit(manifest -> manifest.withMerged(infos, Optional.empty()));
+            catalog.commit(manifest -> manifest.withMerged(infos, List.of()));
             toDrop.forEach(table -> table.replaced(catalog::discard));
             newestIsolated = newestIsolated.filter(table -> !toDrop.contains(table));
-            replaceMerged(new Merged(toDrop, Optional.empty()));
+            replaceMerged(new Merged(toDrop, List.of()));
             toDrop = List.of();
         }
         if (newestIsolated.isEmpty()) {
@@ -172,14 +179,18 @@ final class MergeScheduler {
         List<Table> tables = new ArrayList<>(before.tables());
         int at = tables.indexOf(merged.tables().getFirst());
         tables.subList(at, at + merged.tables().size()).clear();
-        merged.merged().ifPresent(table -> tables.add(at, table));
+        tables.addAll(at, merged.merged());
         replaceLayers.accept(new Layers(before.active(), before.frozen(), tables, before.deleted()));
         merged.discard();
     }
 
-    void startIfDue(long nowNanos) {
-        throttle.observe(
-                nowNanos, state.position().revision(), state.layers().tables().size());
+    void startIfDue(DiskBudget budget, long nowNanos) {
+        if (mergeMayBeDue) {
+            mergeableTables = (int) state.layers().tables().stream()
+                    .filter(table -> !MergePlan.isFull(table.info().totalBytes(), budget.mergeBytesMax()))
+                    .count();
+        }
+        throttle.observe(nowNanos, state.position().revision(), mergeableTables);
         boolean isIntact = newestIsolated.isEmpty() && failures.damage().isEmpty();
         boolean isPaused = failures.isPaused(nowNanos);
         if (!isIntact || isPaused) {
@@ -197,11 +208,11 @@ final class MergeScheduler {
         }
         if (merging.isEmpty() && !isPaused) {
             if (isIntact) {
-                reclaimer.startIfDue(state.layers().tables(), durableCompaction, nowNanos);
+                reclaimer.startIfDue(state.layers().tables(), durableCompaction, budget, nowNanos);
             }
             if (mergeMayBeDue) {
                 mergeMayBeDue = false;
-                startPlanned();
+                startPlanned(budget.mergeBytesMax());
             }
         }
     }
@@ -220,15 +231,16 @@ final class MergeScheduler {
                 && reclaimer.others(tables).size() == tables.size();
     }
 
-    private void startPlanned() {
+    private void startPlanned(long bytesMax) {
         List<Table> tables = state.layers().tables();
         List<Long> sizes = reclaimer.others(tables).stream()
                 .limit(newestIsolated.map(tables::indexOf).orElse(tables.size()))
                 .map(table -> table.info().totalBytes())
                 .toList();
         long newestValuesBytes = tables.isEmpty() ? 0 : tables.getFirst().info().valuesBytes();
-        if (!MergePlan.canWait(newestValuesBytes, tables.size(), config.tablesMax())) {
-            MergePlan.choose(sizes, config.mergeWidth(), config.tablesMax()).ifPresent(plan -> start(tables, plan));
+        if (!MergePlan.canWait(newestValuesBytes, mergeableTables, config.tablesMax())) {
+            MergePlan.choose(sizes, config.mergeWidth(), config.tablesMax(), bytesMax)
+                    .ifPresent(plan -> start(tables, plan));
         }
     }
 
@@ -241,8 +253,15 @@ final class MergeScheduler {
                 durableCompaction, older.isEmpty(), hash -> older.stream().anyMatch(table -> table.mayHold(hash)));
         heldForMerge = List.copyOf(tables.subList(plan.from(), tables.size()));
         heldForMerge.forEach(Table::retain);
-        MergeRun run =
-                new MergeRun(disk, catalog, config.spillBytes(), chosen, retention, stopped::get, throttle.pauses());
+        MergeRun run = new MergeRun(
+                disk,
+                catalog,
+                config.spillBytes(),
+                chosen,
+                retention,
+                MergeRun.ONE_TABLE,
+                stopped::get,
+                throttle.pauses());
         // A merge that fills the disk would end the node. Without space for it, the next flush has it planned again.
         merging = Optional.of(BackgroundTask.start(background, () -> reservation.within(bytes, run::run)));
     }

@@ -1,6 +1,8 @@
 package dev.parley.store.table;
 
+import dev.parley.store.storage.DiskShortage;
 import dev.parley.store.storage.StateStore.Position;
+import dev.parley.store.storage.StateStore.Room;
 import dev.parley.store.table.file.Disk;
 import dev.parley.store.table.file.Table;
 import java.util.List;
@@ -10,12 +12,14 @@ import java.util.concurrent.Executor;
 
 /**
  * A table directory in use, and the work in the background that writes to it. A snapshot that is installed brings
- * another one. Confined to the owner thread, except for {@link #catalog}, {@link #mergeDamage} and {@link #requestFlush}.
+ * another one. Confined to the owner thread, except for {@link #catalog}, {@link #mergeDamage}, {@link #room},
+ * {@link #shortage} and {@link #requestFlush}.
  */
 final class OpenDirectory {
     private final Disk disk;
     private final Catalog catalog;
     private final LayeredState state;
+    private final DiskSpace space;
     private final FlushScheduler flushes;
     private final MergeScheduler merges;
 
@@ -37,6 +41,7 @@ final class OpenDirectory {
         this.catalog = catalog;
         this.state = state;
         catalog.deleteOn(background);
+        this.space = new DiskSpace(disk, catalog, config.reserveBytes());
         this.flushes = new FlushScheduler(disk, catalog, config, background, state, this::replaceLayers);
         this.merges = new MergeScheduler(
                 disk, catalog, tables, config, background, maintenanceLock, state, this::replaceLayers);
@@ -68,6 +73,20 @@ final class OpenDirectory {
         return merges.damage().map(what -> new FoundDamage(catalog.manifest().store(), what));
     }
 
+    Room room() {
+        return space.budget().room();
+    }
+
+    /** @param directory where the tables are */
+    Optional<DiskShortage> shortage(String directory) {
+        DiskBudget budget = space.budget();
+        long required = budget.requiredBytes();
+        return budget.room() == Room.ENOUGH
+                ? Optional.empty()
+                : Optional.of(new DiskShortage(
+                        directory, budget.freeBytes(), required, required - budget.reserveBytes(), merges.garbage()));
+    }
+
     boolean isolateTables() {
         return merges.isolateAll();
     }
@@ -85,6 +104,7 @@ final class OpenDirectory {
      * delays apply and so bounds the memory and the number of tables.
      */
     void maintain(long nowNanos) {
+        space.poll(nowNanos);
         collectFinished();
         merges.collectReclaimed(nowNanos);
         if (!state.isPublished()) {
@@ -99,7 +119,7 @@ final class OpenDirectory {
             merges.awaitFinished();
             collectFinished();
         }
-        merges.startIfDue(nowNanos);
+        merges.startIfDue(space.budget(), nowNanos);
     }
 
     private void collectFinished() {

@@ -41,7 +41,6 @@ public final class TableStore implements StateStore {
     private final MaintenanceLock maintenanceLock;
     private final AtomicBoolean closed = new AtomicBoolean();
     private final LayeredState state;
-    private final DiskSpace diskSpace;
     private volatile OpenDirectory inUse;
     private volatile BiConsumer<UUID, String> damageListener = (store, damage) -> {};
 
@@ -150,7 +149,6 @@ public final class TableStore implements StateStore {
         Manifest manifest = catalog.manifest();
         this.state = new LayeredState(manifest.store(), manifest.position(), tables, this::reportDamage);
         this.inUse = use(disk, catalog, tables);
-        this.diskSpace = new DiskSpace(disk, config.reserveBytes());
     }
 
     private OpenDirectory use(Disk disk, Catalog catalog, List<Table> tables) {
@@ -258,17 +256,16 @@ public final class TableStore implements StateStore {
 
     @Override
     public Room room() {
-        return diskSpace.room();
+        return inUse.room();
     }
 
     /** Empty while the disk has enough free space. Any thread. */
     public Optional<DiskShortage> diskShortage() {
-        return directory.flatMap(place -> diskSpace.shortage(place.path()));
+        return inUse.shortage(directory.map(place -> place.path().toString()).orElse(""));
     }
 
     @Override
     public void maintain(long nowNanos) {
-        diskSpace.poll(inUse.disk(), nowNanos);
         inUse.maintain(nowNanos);
     }
 

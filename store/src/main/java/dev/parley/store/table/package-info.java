@@ -14,7 +14,7 @@
  * data at once.
  *
  * <p>After each flush, {@code DeletionSweep} finds the ranges in which all keys are deleted, so that scans can skip
- * them. {@code Reclaimer} frees the space of compacted history.
+ * them. {@code Reclaimer} frees the space of compacted history, in pieces for which {@code DiskBudget} keeps room.
  */
 @NullMarked
 package dev.parley.store.table;

@@ -15,7 +15,7 @@ final class MergePlanTest {
     private static final long LARGE = 1L << 30;
 
     private static Optional<MergePlan> choose(Long... newestFirst) {
-        return MergePlan.choose(List.of(newestFirst), 4, 24);
+        return MergePlan.choose(List.of(newestFirst), 4, 24, Long.MAX_VALUE);
     }
 
     @Test
@@ -50,8 +50,8 @@ final class MergePlanTest {
     @Test
     void withTooManyTablesTheCheapestNeighboursAreMergedWhateverTheirSize() {
         List<Long> sizes = List.of(LARGE, MIDDLE, LARGE, SMALL, MIDDLE, SMALL, MIDDLE);
-        assertEquals(Optional.of(new MergePlan(3, 7)), MergePlan.choose(sizes, 4, 6));
-        assertEquals(Optional.empty(), MergePlan.choose(sizes, 4, 7));
+        assertEquals(Optional.of(new MergePlan(3, 7)), MergePlan.choose(sizes, 4, 6, Long.MAX_VALUE));
+        assertEquals(Optional.empty(), MergePlan.choose(sizes, 4, 7, Long.MAX_VALUE));
     }
 
     @Test
@@ -75,7 +75,7 @@ final class MergePlanTest {
             long size = random.nextLong(1 << 20, 20 << 20);
             flushed += size;
             sizes.addFirst(size);
-            Optional<MergePlan> plan = MergePlan.choose(sizes, 4, 24);
+            Optional<MergePlan> plan = MergePlan.choose(sizes, 4, 24, Long.MAX_VALUE);
             if (plan.isPresent() && !MergePlan.canWait(size * largeValuesPercent / 100, sizes.size(), 24)) {
                 List<Long> chosen = sizes.subList(plan.get().from(), plan.get().to());
                 long sum = chosen.stream().mapToLong(Long::longValue).sum();
@@ -86,5 +86,18 @@ final class MergePlanTest {
             assertTrue(sizes.size() <= 24, "" + sizes);
         }
         return (double) merged / flushed;
+    }
+
+    @Test
+    void aMergeTakesTheOldestTablesThatStayWithinTheLimit() {
+        List<Long> sizes = List.of(MIDDLE, MIDDLE, MIDDLE, MIDDLE);
+        assertEquals(Optional.of(new MergePlan(1, 4)), MergePlan.choose(sizes, 4, 24, 3 * MIDDLE));
+        assertEquals(Optional.empty(), MergePlan.choose(sizes, 4, 24, 2 * MIDDLE - 1));
+    }
+
+    @Test
+    void fullTablesDoNotForceMergesOfTheNewestOnes() {
+        List<Long> sizes = List.of(SMALL, SMALL, SMALL, MIDDLE, LARGE, LARGE, LARGE, LARGE);
+        assertEquals(Optional.empty(), MergePlan.choose(sizes, 4, 4, LARGE));
     }
 }

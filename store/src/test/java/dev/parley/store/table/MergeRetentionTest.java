@@ -88,9 +88,9 @@ final class MergeRetentionTest {
     void thatACellWasRemovedIsKeptWhileAnOlderTableMayHoldIt() {
         byte[] cell = EncodedKeys.cell(Bytes.utf8("cell"));
         long hash = BloomFilter.hash(cell, cell.length);
-        assertTrue(new MergeRetention(5, false, asked -> asked == hash).keepsRemovedCell(cell));
-        assertFalse(new MergeRetention(5, false, asked -> asked != hash).keepsRemovedCell(cell));
-        assertFalse(new MergeRetention(0, true, asked -> true).keepsRemovedCell(cell));
+        assertTrue(new MergeRetention(5, false, asked -> asked == hash).keepsCell(cell, true));
+        assertFalse(new MergeRetention(5, false, asked -> asked != hash).keepsCell(cell, true));
+        assertFalse(new MergeRetention(0, true, asked -> true).keepsCell(cell, true));
     }
 
     private record Written(long revision, boolean tombstone) {}

@@ -68,11 +68,12 @@ final class MergeRunTest {
         List<Table> chosen = List.copyOf(newestFirst.subList(from, to));
         List<Table> older = List.copyOf(newestFirst.subList(to, newestFirst.size()));
         MergeRetention retention = new MergeRetention(compactionRevision, older.isEmpty(), olderMayHold);
-        Optional<Table> merged = new MergeRun(disk, catalog, 2048, chosen, retention, () -> false, () -> {})
+        List<Table> merged = new MergeRun(
+                        disk, catalog, 2048, chosen, retention, MergeRun.ONE_TABLE, () -> false, () -> {})
                 .run()
                 .merged();
         newestFirst.subList(from, to).clear();
-        merged.ifPresent(table -> newestFirst.add(from, table));
+        newestFirst.addAll(from, merged);
         chosen.forEach(Table::release);
     }
 

@@ -190,19 +190,6 @@ final class ReclaimTest {
         store.close();
     }
 
-    @Test
-    void aMergeThatDoesNotFitIsNotPreparedAgainUntilThereIsRoom() {
-        AtomicInteger scans = countScans();
-        rewrite(8);
-        disk.free(LIVE_BYTES / 10);
-        overwriteAndCompact(5);
-        assertEquals(1, scans.get());
-        disk.free(2 * LIVE_BYTES);
-        overwriteAndCompact(1);
-        assertTrue(diskBytes() < 3 * LIVE_BYTES, diskBytes() + " bytes");
-        store.close();
-    }
-
     static LongStream seeds() {
         return LongStream.range(0, Tier.seeds(8));
     }
@@ -222,9 +209,12 @@ final class ReclaimTest {
         var sampler = new GarbageSampler();
         sampler.estimate(tables, 1, () -> false);
         for (long upTo = 100; upTo <= revision; upTo += 100) {
-            MergeEstimate exact = MergeEstimate.of(tables, MergeRetention.withOldest(upTo), () -> false);
+            MergeEstimate exact =
+                    MergeEstimate.of(tables, MergeRetention.between(List.of(), List.of(), upTo), () -> false);
             // Drawing a sample again would notice the request to stop.
-            MergeEstimate sampled = sampler.estimate(tables, upTo, () -> true);
+            MergeEstimate sampled = sampler.estimate(tables, upTo, () -> true).stream()
+                    .map(GarbageSampler.TableGarbage::withOlder)
+                    .reduce(MergeEstimate.NOTHING, MergeEstimate::plus);
             double tolerance = 0.05 * (exact.keptBytes() + exact.droppedBytes());
             assertEquals((double) exact.droppedBytes(), (double) sampled.droppedBytes(), tolerance);
             assertEquals((double) exact.keptBytes(), (double) sampled.keptBytes(), tolerance);

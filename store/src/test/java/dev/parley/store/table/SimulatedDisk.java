@@ -38,6 +38,7 @@ public final class SimulatedDisk implements Disk {
     private final List<Renamed> unsynced = new ArrayList<>();
     private final BlockCache cache;
     private long freeBytes = Long.MAX_VALUE;
+    private boolean isFinite;
     private int stepsUntilCrash = Integer.MAX_VALUE;
     private int stepsUntilFailure = -1;
 
@@ -145,6 +146,9 @@ public final class SimulatedDisk implements Disk {
                 step();
                 byte[] part = new byte[content.remaining()];
                 content.get(part);
+                if (isFinite && offset + part.length - inode.content.length > freeBytes()) {
+                    throw new AssertionError("the disk has no room for " + file);
+                }
                 inode.content = overwrite(inode.content, Math.toIntExact(offset), part);
                 inode.unsynced.add(new Written(Math.toIntExact(offset), part));
             }
@@ -195,9 +199,19 @@ public final class SimulatedDisk implements Disk {
         freeBytes = bytes;
     }
 
+    /** From now on, files take their space from this amount, and a write that does not fit fails the test. */
+    void capacity(long bytes) {
+        freeBytes = bytes;
+        isFinite = true;
+    }
+
+    long usedBytes() {
+        return files.values().stream().mapToLong(inode -> inode.content.length).sum();
+    }
+
     @Override
     public long freeBytes() {
-        return freeBytes;
+        return isFinite ? freeBytes - usedBytes() : freeBytes;
     }
 
     @Override

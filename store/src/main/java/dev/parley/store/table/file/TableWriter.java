@@ -101,8 +101,9 @@ public final class TableWriter implements AutoCloseable {
         revisionMax = Math.max(revisionMax, revision);
     }
 
-    public boolean isEmpty() {
-        return pages.entries() == 0;
+    /** The size of the files so far, without the page that is being filled. */
+    public long writtenBytes() {
+        return pages.length() + values.sizeBytes();
     }
 
     /** Makes the files durable, but not their names, and reads them back. There must be an entry. */
@@ -168,7 +169,7 @@ public final class TableWriter implements AutoCloseable {
         }
     }
 
-    /** Deletes the files of a table that stayed empty, or could not be finished. */
+    /** Deletes the files of a table that could not be finished. */
     public void discard() {
         close();
         disk.delete(named.file());

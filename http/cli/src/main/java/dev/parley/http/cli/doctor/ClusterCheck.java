@@ -1,8 +1,10 @@
 package dev.parley.http.cli.doctor;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.store.storage.DiskShortage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Judges what a node says of itself and of the others. */
 public final class ClusterCheck {
@@ -57,13 +59,25 @@ public final class ClusterCheck {
                             + " see below for missing members, and check the disks of the others"));
         }
         if (disk.isObject()) {
-            findings.add(
-                    Diagnosis.error(
-                            node + " refuses writes: " + mebibytes(disk.path("free_bytes")) + " are free in "
-                                    + disk.path("directory").asText() + ", but storage.reserve requires "
-                                    + mebibytes(disk.path("reserve_bytes")),
-                            "free some disk space; the node then accepts writes again automatically. If the disk has enough room, lower storage.reserve"));
+            DiskShortage shortage = shortage(disk);
+            findings.add(Diagnosis.error(
+                    node + " refuses writes: " + mebibytes(disk.path("free_bytes")) + " are free in "
+                            + disk.path("directory").asText() + ", but " + shortage.requirement(),
+                    shortage.remedy()));
         }
+    }
+
+    private static DiskShortage shortage(JsonNode disk) {
+        var garbage = new DiskShortage.Garbage(
+                disk.path("history_bytes").asLong(),
+                disk.path("compacted_bytes").asLong(),
+                disk.path("needed_bytes").asLong());
+        return new DiskShortage(
+                disk.path("directory").asText(),
+                disk.path("free_bytes").asLong(),
+                disk.path("reserve_bytes").asLong(),
+                disk.path("rewrite_bytes").asLong(),
+                disk.has("history_bytes") ? Optional.of(garbage) : Optional.empty());
     }
 
     private void damagedTables(JsonNode status) {

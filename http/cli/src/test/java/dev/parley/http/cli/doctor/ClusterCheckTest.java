@@ -83,6 +83,23 @@ final class ClusterCheckTest {
     }
 
     @Test
+    void aFullDiskIsExplainedWithItsHistoryAndTheRoomThatIsMissing() throws IOException {
+        String ready = "{'ready':true,'disk':{'directory':'/data','free_bytes':104857600,'reserve_bytes':314572800,"
+                + "'rewrite_bytes':46137344,'history_bytes':52428800,'compacted_bytes':209715200,'needed_bytes':419430401}}";
+
+        Diagnosis found = troubles(ready, STATUS, THREE, ENFORCED).getFirst();
+
+        assertEquals(
+                "n1 refuses writes: 100 MiB are free in /data, but storage.reserve requires 256 MiB, and the node keeps 44 MiB"
+                        + " more to rewrite its tables. A compaction would free about 50 MiB of history. To free about 200 MiB"
+                        + " of compacted history, the node needs 301 MiB more free space",
+                found.what());
+        assertEquals(
+                "free the space that the node needs, enlarge the disk, or delete more keys and compact again",
+                found.remedy());
+    }
+
+    @Test
     void aMissingNodeNamesTheCommandThatForgetsIt() throws IOException {
         String away = THREE.replace("'n3','state':'ready'", "'n3','state':'away'");
 

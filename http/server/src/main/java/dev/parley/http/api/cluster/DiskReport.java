@@ -9,7 +9,7 @@ import dev.parley.store.storage.DiskShortage;
 public final class DiskReport {
     private DiskReport() {}
 
-    /** Says how much space there is and how much is asked for. @param problem of {@link ProblemType#DISK_FULL} */
+    /** Says how much space is free, required, and taken by history. @param problem of {@link ProblemType#DISK_FULL} */
     public static Problem explained(Problem problem, NodeFacts facts) {
         return facts.diskShortage()
                 .map(shortage -> Problem.of(ProblemType.DISK_FULL, problem.detail() + " " + shortage.text() + ".")
@@ -28,9 +28,17 @@ public final class DiskReport {
     /** Writes the member {@code disk}. */
     static void write(JsonWriter json, DiskShortage shortage) {
         json.name("disk").object();
-        json.name("directory").text(shortage.directory().toString());
+        json.name("directory").text(shortage.directory());
         json.name("free_bytes").number(shortage.freeBytes());
         json.name("reserve_bytes").number(shortage.reserveBytes());
+        if (shortage.rewriteBytes() > 0) {
+            json.name("rewrite_bytes").number(shortage.rewriteBytes());
+        }
+        shortage.garbage().ifPresent(garbage -> {
+            json.name("history_bytes").number(garbage.historyBytes());
+            json.name("compacted_bytes").number(garbage.compactedBytes());
+            json.name("needed_bytes").number(garbage.neededBytes());
+        });
         json.end();
     }
 }

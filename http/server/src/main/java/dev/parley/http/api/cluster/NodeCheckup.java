@@ -146,6 +146,11 @@ public final class NodeCheckup {
 
     private NodeFinding explain(RefusalReason reason) {
         NodeFinding general = reason.finding();
+        if (reason == RefusalReason.DISK_FULL) {
+            return facts.diskShortage()
+                    .map(disk -> new NodeFinding(general.kind(), general.what() + ": " + disk.text(), disk.remedy()))
+                    .orElse(general);
+        }
         String problem = replica.status().problem();
         String why = problem.isEmpty() ? facts.waitingFor() : problem;
         return reason == RefusalReason.NOT_READY && !why.isEmpty()

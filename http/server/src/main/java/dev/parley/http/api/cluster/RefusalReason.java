@@ -10,9 +10,7 @@ import java.util.Optional;
 /** Why a node refuses some kind of write until an operator acts. Each reason has a gauge, and a finding in {@code parley doctor}. */
 public enum RefusalReason {
     NOT_READY("serves no requests", "run parley doctor with that node as its --endpoint"),
-    DISK_FULL(
-            "refuses writes because less than storage.reserve is free on its disk",
-            "free some disk space; the node then accepts writes again automatically. If the disk has enough room, lower storage.reserve"),
+    DISK_FULL("refuses writes because its disk is nearly full", "free some disk space"),
     DISK_STALLED("refuses writes because its disk has stalled", "check the node's volume"),
     LOG_FULL(
             "refuses writes because the log is full",

@@ -196,7 +196,7 @@ final class MetricsResourceTest {
 
             @Override
             public Optional<DiskShortage> diskShortage() {
-                return Optional.of(new DiskShortage(Path.of("data"), 1, 2));
+                return Optional.of(new DiskShortage("data", 1, 2, 0, Optional.empty()));
             }
 
             @Override
