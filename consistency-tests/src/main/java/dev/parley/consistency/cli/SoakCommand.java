@@ -3,7 +3,6 @@ package dev.parley.consistency.cli;
 import dev.parley.consistency.checker.Validity;
 import dev.parley.consistency.cluster.NodeBuild;
 import dev.parley.consistency.maintenance.MaintenanceRun;
-import dev.parley.consistency.procedures.ProceduresRun;
 import dev.parley.consistency.scenario.Soak;
 import dev.parley.consistency.scenario.Soaks;
 import java.io.IOException;
@@ -79,8 +78,8 @@ final class SoakCommand implements Callable<Integer> {
     @Option(
             names = "--upgrade-from",
             paramLabel = "FILE",
-            description = "The jar of a former release. A third of the seeds of the soak test procedures then begin"
-                    + " with that release, and upgrade the cluster. Default: no upgrade.")
+            description = "The jar of a former release. The soak test large-effects, and a third of the seeds of"
+                    + " procedures, then begin with that release and upgrade the cluster. Default: no upgrade.")
     private Optional<Path> formerJar = Optional.empty();
 
     @Option(names = "--out", paramLabel = "FILE.md", description = "Write the table of results to this file as well.")
@@ -102,8 +101,9 @@ final class SoakCommand implements Callable<Integer> {
             throw Usage.error(spec, "--actions requires --only " + MaintenanceRun.NAME);
         }
         Usage.check(spec, () -> new MaintenanceRun(actions, line -> {}));
-        if (formerJar.isPresent() && !names.isEmpty() && !names.contains(ProceduresRun.NAME)) {
-            throw Usage.error(spec, "--upgrade-from applies only to the soak test " + ProceduresRun.NAME);
+        if (formerJar.isPresent() && !names.isEmpty() && names.stream().noneMatch(Soaks.UPGRADING::contains)) {
+            throw Usage.error(
+                    spec, "--upgrade-from applies only to the soak tests " + String.join(" and ", Soaks.UPGRADING));
         }
         if (formerJar.isPresent() && !Files.isRegularFile(formerJar.get())) {
             throw Usage.error(spec, "the jar " + formerJar.get() + " of --upgrade-from does not exist");

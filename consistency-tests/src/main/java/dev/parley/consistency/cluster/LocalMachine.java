@@ -22,13 +22,13 @@ public final class LocalMachine implements Machine {
     private static final int LOG_BYTES = 256 << 10;
 
     private final String name;
-    private final List<String> command;
     private final Map<String, String> settings;
     private final Path log;
     private final int zooKeeperPort;
     private final List<Integer> earlierExitCodes = new ArrayList<>();
     private Optional<Process> started = Optional.empty();
     private Optional<DiskDelays> diskDelays = Optional.empty();
+    private List<String> command;
     private URI url;
     private Supplier<ClusterCredentials> credentials = () -> ClusterCredentials.NONE;
     private boolean paused;
@@ -104,11 +104,20 @@ public final class LocalMachine implements Machine {
         settings.put(variable, change.apply(settings.getOrDefault(variable, "")));
     }
 
+    /** Changes the program for the following starts. */
+    void changeCommand(List<String> other) {
+        command = other;
+    }
+
     /** Makes the following starts require TLS, with the certificates in this directory. */
     void requireTls(Path certificates, Supplier<ClusterCredentials> ofClients) {
         settings.put("PARLEY_TLS_MODE", "require");
         settings.put("PARLEY_TLS_DIRECTORY", certificates.toString());
         url = URI.create("https://" + url.getAuthority());
+        useCredentials(ofClients);
+    }
+
+    void useCredentials(Supplier<ClusterCredentials> ofClients) {
         credentials = ofClients;
     }
 

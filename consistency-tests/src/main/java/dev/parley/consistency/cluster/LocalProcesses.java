@@ -101,6 +101,26 @@ public final class LocalProcesses implements Cluster {
         start();
     }
 
+    /**
+     * Starts nodes that enforce access control, without TLS.
+     *
+     * @param command runs a node, in place of the build's usual command
+     */
+    public static LocalProcesses withAccessControl(
+            NodeBuild build, List<String> command, int nodes, Path directory, Map<String, String> environment) {
+        var cluster =
+                new LocalProcesses(build, nodes, directory, environment, false, node -> node.changeCommand(command));
+        try {
+            ClusterCredentials credentials =
+                    SuiteAccess.enforce(cluster.machines.getFirst(), ClusterCredentials.NONE, SECRET, directory);
+            cluster.machines.forEach(node -> node.useCredentials(() -> credentials));
+            return cluster;
+        } catch (ClusterException failed) {
+            cluster.close();
+            throw failed;
+        }
+    }
+
     /** The lock makes a signal wait for the nodes that are being started, so that it leaves none behind. */
     private synchronized void start() {
         try {
@@ -124,6 +144,13 @@ public final class LocalProcesses implements Cluster {
     @Override
     public List<Machine> machines() {
         return List.copyOf(machines);
+    }
+
+    /** Stops a node with SIGTERM, and starts it with another command, as an upgrade does. */
+    public void restart(Machine node, List<String> command) {
+        node.stop();
+        machines.get(machines().indexOf(node)).changeCommand(command);
+        node.start();
     }
 
     /** Removes all other servers from the {@code peers} of a node, as a careless edit would. The change applies from its next start. */

@@ -65,6 +65,28 @@ public record Soak(String name, String summary, int rounds, Ability needs, Scrip
         });
     }
 
+    /**
+     * Returns a variation of this soak.
+     *
+     * @param options are added to the command that repeats it
+     * @param rateMax limits the operations a second of all clients together
+     */
+    Soak with(String options, int rateMax) {
+        return new Soak(
+                name,
+                summary,
+                rounds,
+                needs,
+                order -> script.run(new Order(
+                        order.bed(),
+                        order.directory(),
+                        order.command() + options,
+                        order.rounds(),
+                        Math.min(order.rate(), rateMax),
+                        order.seed(),
+                        order.progress())));
+    }
+
     /** Starts a cluster, performs the rounds, and writes the report. */
     interface Script {
         RunOutcome run(Order order) throws InterruptedException;

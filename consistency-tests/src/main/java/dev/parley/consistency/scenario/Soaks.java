@@ -23,6 +23,11 @@ import java.util.stream.Stream;
 
 /** All soaks. A new soak is a {@link Round} and an entry here. */
 public final class Soaks {
+    static final String LARGE_EFFECTS = "large-effects";
+
+    /** The soaks that can begin with a former release. */
+    public static final List<String> UPGRADING = List.of(ProceduresRun.NAME, LARGE_EFFECTS);
+
     private static final int SMALL_VALUES = 100;
     private static final int LARGE_VALUES = 2_000;
     /** Values that lie in files of their own, beside the tables. */
@@ -204,7 +209,7 @@ public final class Soaks {
 
     /**
      * @param actions limits the soak {@code maintenance} to these actions or groups of actions, unless it is empty
-     * @param formerJar the release from which the soak {@code procedures} upgrades
+     * @param formerJar the release from which the {@link #UPGRADING} soaks upgrade
      */
     public static List<Soak> all(List<String> actions, Optional<Path> formerJar) {
         var maintenance = new Soak(
@@ -213,6 +218,9 @@ public final class Soaks {
                 5,
                 Ability.NETWORK,
                 new MaintenanceScript(actions));
+        String upgradeOption = formerJar
+                .map(jar -> " --upgrade-from" + RepeatOptions.argument(jar.toString()))
+                .orElse("");
         var procedures = new Soak(
                 ProceduresRun.NAME,
                 "performs the manual's procedures, such as a restore or a promotion, in a random order",
@@ -226,10 +234,14 @@ public final class Soaks {
                                 order.rounds(),
                                 order.seed(),
                                 order.progress()),
-                        formerJar
-                                .map(jar -> " --upgrade-from" + RepeatOptions.argument(jar.toString()))
-                                .orElse("")));
-        return Stream.concat(OF_FAULTS.stream(), Stream.of(maintenance, procedures))
+                        upgradeOption));
+        Soak largeEffects = soak(
+                        LARGE_EFFECTS,
+                        "sends small requests with large effects from 500 clients; no node of 512 MB may exit",
+                        8,
+                        bed -> LargeEffectsRound.start(bed, formerJar))
+                .with(upgradeOption, LargeEffectsRound.BYSTANDER_RATE);
+        return Stream.concat(OF_FAULTS.stream(), Stream.of(maintenance, procedures, largeEffects))
                 .toList();
     }
 }

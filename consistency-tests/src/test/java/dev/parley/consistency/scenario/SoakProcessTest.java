@@ -25,6 +25,8 @@ class SoakProcessTest {
         return Soaks.all().stream()
                 .filter(soak -> soak.needs() == Ability.PROCESS)
                 .filter(soak -> !PARTS_OF_OTHERS.contains(soak.name()) && !SharedSoakProcessTest.has(soak))
+                // This soak needs both cores, so the gate runs it in a step of its own.
+                .filter(soak -> !soak.name().equals(Soaks.LARGE_EFFECTS))
                 .map(soak -> new SoakCase(soak, 1, SoakCase.RATE));
     }
 
