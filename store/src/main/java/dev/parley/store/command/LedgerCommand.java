@@ -48,6 +48,9 @@ public sealed interface LedgerCommand extends Command.ClientCommand {
                 if (entry.sequence() != after + i + 1 || entry.stamp() <= stamp) {
                     throw new IllegalArgumentException("entry " + entry.sequence() + " is out of order");
                 }
+                if (!entry.isValid()) {
+                    throw new IllegalArgumentException("entry " + entry.sequence() + " is not a valid ledger entry");
+                }
                 stamp = entry.stamp();
             }
         }

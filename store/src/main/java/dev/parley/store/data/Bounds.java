@@ -20,9 +20,13 @@ public final class Bounds {
     }
 
     public static void node(String node) {
-        if (node.isEmpty() || node.length() > NODE_CHARS_MAX) {
+        if (!isNode(node)) {
             throw new IllegalArgumentException("a node name must be 1 to " + NODE_CHARS_MAX + " characters long");
         }
+    }
+
+    public static boolean isNode(String node) {
+        return !node.isEmpty() && node.length() <= NODE_CHARS_MAX;
     }
 
     public static boolean isName(String name) {

@@ -43,14 +43,18 @@ public record LedgerEntry(
     public static LedgerEntry of(Bytes content) {
         BinaryReader in = new BinaryReader(content);
         LedgerEntry entry = new LedgerEntry(in.i64(), in.i64(), in.i64(), in.text(), in.key(), in.text(), in.rest());
-        if (entry.sequence < 1
-                || entry.stamp < entry.sequence
-                || entry.stamp > Limits.STAMP_MAX
-                || entry.value.size() > Limits.VALUE_BYTES_MAX
-                || !entry.content().equals(content)) {
+        if (!entry.isValid() || !entry.content().equals(content)) {
             throw new Malformed("the data is not a valid ledger entry");
         }
         return entry;
+    }
+
+    /** Whether {@link #of} accepts the numbers and the value of this entry. */
+    public boolean isValid() {
+        return sequence >= 1
+                && stamp >= sequence
+                && stamp <= Limits.STAMP_MAX
+                && value.size() <= Limits.VALUE_BYTES_MAX;
     }
 
     /** Of its content: the leaf in the ledger's tree. */

@@ -74,7 +74,8 @@ public final class RecordTail {
             if ((bits & ~(known | HAS_TAIL)) != 0) {
                 throw new Malformed("unknown flags " + bits);
             }
-            return new Flags(bits, (bits & HAS_TAIL) == 0 ? Bytes.EMPTY : in.longBytes(Limits.VALUE_BYTES_MAX));
+            return new Flags(
+                    bits, (bits & HAS_TAIL) == 0 ? Bytes.EMPTY : in.part().rest());
         }
 
         public boolean has(int bit) {

@@ -7,7 +7,9 @@ import dev.parley.store.command.PlacementCommand;
 import dev.parley.store.command.PlacementCommand.ReportInstance.Report;
 import dev.parley.store.command.ProcessSpecification;
 import dev.parley.store.data.BinaryWriter;
+import dev.parley.store.data.Bounds;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
 import dev.parley.store.data.RevisionRecord.Change;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.view.ClusterEvents.Field;
@@ -275,7 +277,9 @@ final class PlacementHandler {
     }
 
     private static Optional<Placement> find(BatchContext run, String name, String node, long token) {
-        return Processes.placement(run.map(), name, node).filter(placement -> placement.token() == token);
+        return Bounds.isNode(node)
+                ? Processes.placement(run.map(), name, node).filter(placement -> placement.token() == token)
+                : Optional.empty();
     }
 
     static Outcome commit(BatchContext run, Placement placement) {
@@ -292,6 +296,8 @@ final class PlacementHandler {
     }
 
     private static Outcome gone(String name, String node, long token) {
-        return new Outcome.Superseded("process " + name + " is not on node " + node + " with token " + token);
+        // The commands accept a node's name of any length, but the outcome must fit into a remembered response.
+        String shown = node.length() > Key.SIZE_BYTES_MAX ? "(name too long)" : node;
+        return new Outcome.Superseded("process " + name + " is not on node " + shown + " with token " + token);
     }
 }

@@ -2,6 +2,7 @@ package dev.parley.store.state;
 
 import dev.parley.store.command.Command;
 import dev.parley.store.command.EntryCodec;
+import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.LogEntry;
 import dev.parley.store.command.MemberCommand;
 import dev.parley.store.command.Outcome;
@@ -96,6 +97,13 @@ final class StateScript {
         run(new MemberCommand.RegisterMember(NODE, STORE, "http://n1", EntryCodec.FORMAT_LEVEL));
         run(new MemberCommand.ClaimLeadership(NODE, new UUID(9, 9)));
         return index;
+    }
+
+    /** Makes the node the leader of a cluster at the newest format level. @return its epoch */
+    long leadAtNewestLevel() {
+        long epoch = leadUpgraded();
+        run(new LeaderCommand.RaiseFormatLevel(epoch, EntryCodec.FORMAT_LEVEL));
+        return epoch;
     }
 
     /** The same node after its merges have dropped everything that is compacted. */
