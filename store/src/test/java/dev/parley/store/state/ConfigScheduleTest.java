@@ -10,6 +10,8 @@ import dev.parley.store.command.Command.Precondition;
 import dev.parley.store.command.ConfigCommand;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.ConfigCommand.Propose.Quorum;
+import dev.parley.store.command.EntryCodec;
+import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.LogEntry;
 import dev.parley.store.command.MemberCommand;
 import dev.parley.store.command.Outcome;
@@ -54,8 +56,14 @@ final class ConfigScheduleTest {
 
         Log(int members) {
             for (int i = 1; i <= members; i++) {
-                by("n1", new MemberCommand.RegisterMember("n" + i, new UUID(1, i), "http://n" + i, 1));
+                by(
+                        "n1",
+                        new MemberCommand.RegisterMember(
+                                "n" + i, new UUID(1, i), "http://n" + i, EntryCodec.FORMAT_LEVEL));
             }
+            by("n1", new MemberCommand.ClaimLeadership("n1", new UUID(2, 1)));
+            by("n1", new LeaderCommand.RaiseFormatLevel(entries.size(), EntryCodec.FORMAT_LEVEL));
+            assertEquals(EntryCodec.FORMAT_LEVEL, ClusterState.formatLevel(map));
         }
 
         private StateMachine.Applied append(LogEntry entry) {
@@ -256,7 +264,10 @@ final class ConfigScheduleTest {
                 }
                 case 3 -> {
                     String joining = "n" + (nodes.size() + 1);
-                    log.by(node, new MemberCommand.RegisterMember(joining, new UUID(2, step), "http://" + joining, 1));
+                    log.by(
+                            node,
+                            new MemberCommand.RegisterMember(
+                                    joining, new UUID(2, step), "http://" + joining, EntryCodec.FORMAT_LEVEL));
                     nodes.add(joining);
                     registered.add(joining);
                 }

@@ -1,187 +1,168 @@
 package dev.parley.store.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.store.Tier;
-import dev.parley.store.command.AccessCommand;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.EntryCodec;
-import dev.parley.store.command.EntryCodec.Decoded;
-import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.LogEntry;
-import dev.parley.store.command.MemberCommand;
-import dev.parley.store.command.Submission;
+import dev.parley.store.command.Outcome;
+import dev.parley.store.command.OutcomeCodec;
+import dev.parley.store.command.ProtectionCommand;
+import dev.parley.store.command.ReviewCommand;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.TreeStateMap;
+import dev.parley.store.proof.RevisionTree;
+import dev.parley.store.state.RandomLog.Enforcement;
+import dev.parley.store.state.RandomLog.Setup;
+import dev.parley.store.state.RandomLog.Step;
+import dev.parley.store.state.StateMachine.Answer;
 import dev.parley.store.state.StateMachine.Applied;
 import dev.parley.store.view.ClusterState;
-import dev.parley.store.view.CommandNeeds;
-import dev.parley.store.view.LogWriters;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.UUID;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
+/** Applies {@linkplain RandomLog random logs}. No entry may throw, and every node must reach the same state with the same answers. */
 final class DeterminismTest {
-    private static final int ENTRIES = 400;
+    private static final int NEWEST = EntryCodec.FORMAT_LEVEL;
+    private static final int ROUNDS = 400;
+    private static final int SEEDS_MAX = 40;
+
+    /** The search goes on until every kind has succeeded, so a change of the rules cannot make it fail by chance. */
+    @ParameterizedTest
+    @Tag("slow")
+    @EnumSource(names = {"NEVER", "ALWAYS"})
+    void everyKindOfCommandSucceedsAndHasTheSameOutcomeOnEveryNode(Enforcement enforcement) {
+        Set<Class<?>> missing = RandomRecords.kinds(Command.class).collect(Collectors.toCollection(LinkedHashSet::new));
+        if (enforcement == Enforcement.NEVER) {
+            missing.removeIf(DeterminismTest::needsEnforcement);
+        }
+        for (int seed = 0; seed < SEEDS_MAX && !missing.isEmpty(); seed++) {
+            // Only an upgrade lets RaiseFormatLevel succeed while access control is enforced.
+            RandomLog log = check(
+                    new Setup(seed, seed % 4 == 1 ? NEWEST - 1 : NEWEST, NEWEST, enforcement, List.copyOf(missing)));
+            log.steps.stream()
+                    .filter(step -> step.level() == NEWEST && step.wasEnforced() == (enforcement == Enforcement.ALWAYS))
+                    .forEach(step -> succeeded(step).forEach(missing::remove));
+        }
+        assertEquals(Set.of(), missing, "these commands never succeeded; see LikelyValues");
+    }
 
     @Test
     void theSameLogGivesTheSameStateAndTheSameAnswersEverywhere() {
-        long revisions = 0;
-        for (int seed = 0; seed < Tier.seeds(10); seed++) {
-            List<Bytes> log = log(seed);
-            Replay first = new Replay(new TreeStateMap(), 0);
-            Replay second = new Replay(new TreeStateMap(), 0);
-            first.applyUpTo(log, log.size());
-            second.applyUpTo(log, log.size());
-
-            assertEquals(first.map.dump(), second.map.dump(), "seed " + seed);
-            assertEquals(first.applied, second.applied, "seed " + seed);
-            revisions += first.map.newest();
-        }
-        // A single log may write little, because a random command can begin to enforce access control.
-        assertTrue(revisions > 100L * Tier.seeds(10), "the logs only made " + revisions + " revisions");
+        check(new Setup(80, NEWEST, NEWEST, Enforcement.SWITCHED));
     }
 
+    /** A node must be able to replay the entries of every level. */
     @Test
-    @Tag("slow")
-    void aCopyOfTheMapIsAllItTakesToGoOn() {
-        for (int seed = 0; seed < Tier.seeds(10); seed++) {
-            List<Bytes> log = log(seed);
-            Replay whole = new Replay(new TreeStateMap(), 0);
-            for (int split = 0; split < log.size(); split += 37) {
-                whole.applyUpTo(log, split);
-                Replay rest = new Replay(whole.map.copy(), split);
-                rest.applyUpTo(log, log.size());
-                Replay fromTheStart = new Replay(new TreeStateMap(), 0);
-                fromTheStart.applyUpTo(log, log.size());
-                assertEquals(fromTheStart.map.dump(), rest.map.dump(), "seed " + seed + ", split at " + split);
-            }
-        }
-    }
-
-    /** Merges drop what was compacted at a time of their own, on every node at another one. */
-    @Test
-    void whatMergesHaveDroppedOfTheHistoryChangesNoAnswer() {
-        long compacted = 0;
-        for (int seed = 0; seed < Tier.seeds(30); seed++) {
-            List<Bytes> log = log(seed);
-            Replay whole = new Replay(new TreeStateMap(), 0);
-            Replay merged = new Replay(new TreeStateMap(), 0);
-            for (int end = 0; end <= log.size(); end += 10) {
-                whole.applyUpTo(log, end);
-                merged = merged.withoutHistoryBelow(ClusterState.compactionRevision(merged.map));
-                merged.applyUpTo(log, end);
-            }
-            compacted += ClusterState.compactionRevision(whole.map);
-            assertEquals(whole.applied, merged.applied, "seed " + seed);
-            long compaction = ClusterState.compactionRevision(whole.map);
-            assertEquals(
-                    whole.withoutHistoryBelow(compaction).map.dump(),
-                    merged.withoutHistoryBelow(compaction).map.dump(),
-                    "seed " + seed);
-        }
-        assertTrue(compacted > Tier.seeds(1_000), "hardly anything was compacted: " + compacted);
+    void olderLevelsAndUpgradesHaveTheSameOutcomesOnEveryNode() {
+        check(new Setup(0, EntryCodec.LOWEST_LEVEL, NEWEST, Enforcement.SWITCHED));
+        check(new Setup(1, EntryCodec.LEVEL_OF_OWNERS, EntryCodec.LEVEL_OF_WORKERS, Enforcement.ALWAYS));
     }
 
     @Test
     @Tag("extended")
     void noCommandIsSoOddThatApplyThrows() {
-        RandomEntries nonsense = new RandomEntries(new SplittableRandom(11));
-        StateScript script = new StateScript();
-        // A random command must not begin to enforce access control, which would refuse all later ones.
-        script.run(Submission.of(new AccessCommand.PutUser("first", List.of(), "")));
-        for (int round = 0; round < 10_000; round++) {
-            // While access control is enforced, applying a command begins with this step.
-            if (nonsense.command() instanceof Command.ClientCommand command) {
-                new CommandNeeds(script.map, script.revision(), "a").of(command);
-            }
-            if (LogWriters.find(script.map, script.writer).isEmpty()) {
-                script.open(StateScript.NODE);
-            }
-            script.answers(nonsense.submission(), Submission.of(nonsense.command()));
-            script.apply(nonsense.entry());
-        }
-        assertTrue(script.map.newest() > 1_000, "only came to " + script.map.newest());
-    }
-
-    private static final class Replay {
-        private final TreeStateMap map;
-        private final List<Applied> applied = new ArrayList<>();
-        private int index;
-
-        Replay(TreeStateMap map, int index) {
-            this.map = map;
-            this.index = index;
-        }
-
-        Replay withoutHistoryBelow(long revision) {
-            Replay copy = new Replay(map.withoutRecordsBelow(revision), index);
-            copy.applied.addAll(applied);
-            return copy;
-        }
-
-        void applyUpTo(List<Bytes> log, int end) {
-            for (; index < end; index++) {
-                Bytes encoded = log.get(index);
-                LogEntry entry = assertInstanceOf(Decoded.Entry.class, EntryCodec.decode(encoded))
-                        .entry();
-                applied.add(StateMachine.apply(map, index + 1, encoded.size(), entry));
-            }
+        for (int seed = 0; seed < Tier.seeds(80); seed++) {
+            check(setup(100 + seed));
         }
     }
 
-    /** Three nodes write, lead, come back under another store and leave; batches come twice and too early. */
-    private static List<Bytes> log(int seed) {
+    /** Half of the clusters are at the newest level throughout. */
+    static Setup setup(int seed) {
         SplittableRandom random = new SplittableRandom(seed);
-        RandomCommands commands = new RandomCommands(random.split());
-        RandomEntries nonsense = new RandomEntries(random.split());
-        List<Bytes> log = new ArrayList<>();
-        long[] writers = new long[3];
-        long[] numbers = new long[3];
-        long epoch = 0;
-        while (log.size() < ENTRIES) {
-            int node = random.nextInt(3);
-            String name = "n" + node;
-            long index = log.size() + 1;
-            if (writers[node] == 0 || random.nextInt(60) == 0) {
-                log.add(EntryCodec.encode(new LogEntry.Open(new UUID(index, node), name)));
-                writers[node] = index;
-                numbers[node] = 0;
-                continue;
-            }
-            List<Submission> submissions = new ArrayList<>();
-            for (int count = random.nextInt(8); count > 0; count--) {
-                submissions.add(commands.submission(index, epoch));
-            }
-            UUID store = new UUID(node, random.nextInt(10) / 9);
-            switch (random.nextInt(12)) {
-                case 0 -> submissions.add(Submission.of(new MemberCommand.RegisterMember(name, store, "", 1)));
-                case 1 -> submissions.add(Submission.of(new MemberCommand.ReportDurable(name, store, index - 1)));
-                case 2 -> submissions.add(Submission.of(new LeaderCommand.Tick(epoch, index * 1_000)));
-                case 3 -> submissions.add(Submission.of(new LeaderCommand.Trim(epoch, Math.max(0, index - 120))));
-                case 4 -> {
-                    submissions.add(Submission.of(new MemberCommand.ClaimLeadership(name, new UUID(index, index))));
-                    epoch = index;
+        int first = seed % 2 == 0 ? NEWEST : random.nextInt(EntryCodec.LOWEST_LEVEL, NEWEST);
+        int last = random.nextBoolean() ? NEWEST : random.nextInt(first, NEWEST + 1);
+        return new Setup(seed, first, last, Enforcement.values()[seed % Enforcement.values().length]);
+    }
+
+    private static boolean needsEnforcement(Class<?> kind) {
+        return ReviewCommand.class.isAssignableFrom(kind)
+                || kind == ProtectionCommand.Protect.class
+                || kind == ProtectionCommand.Unprotect.class;
+    }
+
+    static List<Class<?>> succeeded(Step step) {
+        List<Class<?>> kinds = new ArrayList<>();
+        if (step.entry() instanceof LogEntry.Batch batch && step.applied() instanceof Applied.Batch applied) {
+            for (int i = 0; i < applied.answers().size(); i++) {
+                Outcome outcome = applied.answers().get(i).outcome();
+                if (outcome instanceof Outcome.Done && !(outcome instanceof Outcome.Replayed)) {
+                    kinds.add(batch.submissions().get(i).command().getClass());
                 }
-                case 5 -> {
-                    int closed = (node + 1) % 3;
-                    submissions.add(Submission.of(new MemberCommand.CloseWriter(writers[closed])));
-                    writers[closed] = random.nextInt(3) == 0 ? writers[closed] : 0;
-                }
-                case 6 -> submissions.add(Submission.of(nonsense.command()));
-                default -> {}
             }
-            long offset = random.nextInt(10) == 0 ? random.nextInt(-1, 2) : 0;
-            long number = numbers[node] + 1 + offset;
-            numbers[node] += offset == 0 ? 1 : 0;
-            log.add(EntryCodec.encode(
-                    new LogEntry.Batch(writers[node], number, index * 1_000 - random.nextInt(5_000), submissions)));
         }
+        return kinds;
+    }
+
+    static RandomLog check(Setup setup) {
+        RandomLog log = new RandomLog(setup, ROUNDS);
+        assertEquals(setup.lastLevel(), ClusterState.formatLevel(log.map), setup::toString);
+        assertAnswersAreSound(setup, log);
+        assertAnotherNodeAgrees(setup, log);
+        long revision = ClusterState.revision(log.map);
+        assertEquals(
+                RevisionTree.recompute(log.map, revision), new RevisionTree(log.map).digest(revision), setup::toString);
         return log;
+    }
+
+    /** A refusal makes no revision, and every outcome can be remembered for an Idempotency-Key. */
+    private static void assertAnswersAreSound(Setup setup, RandomLog log) {
+        long revision = 0;
+        for (Step step : log.steps) {
+            if (step.applied() instanceof Applied.Batch batch) {
+                for (Answer answer : batch.answers()) {
+                    Outcome outcome = answer.outcome();
+                    assertTrue(
+                            outcome instanceof Outcome.Done || answer.revision() == revision,
+                            () -> setup + ": " + answer);
+                    assertEquals(outcome, OutcomeCodec.decode(OutcomeCodec.encode(outcome)), setup::toString);
+                    revision = answer.revision();
+                }
+            }
+        }
+    }
+
+    /**
+     * The other node has only a copy of the map: it begins every entry with an empty cache, as after a restart. Its merges also drop the
+     * compacted history at times of their own.
+     */
+    private static void assertAnotherNodeAgrees(Setup setup, RandomLog log) {
+        TreeStateMap map = new TreeStateMap();
+        for (int index = 1; index <= log.steps.size(); index++) {
+            Step step = log.steps.get(index - 1);
+            if (index % 40 == 0) {
+                map = map.withoutRecordsBelow(ClusterState.compactionRevision(map));
+            }
+            Applied applied = StateMachine.apply(map, index, step.encoded().size(), step.entry(), new ApplyCache());
+            assertEquals(step.applied(), applied, setup + ", entry " + index);
+        }
+        assertIterableEquals(contentOf(log.map), contentOf(map), setup::toString);
+    }
+
+    private static List<Object> contentOf(TreeStateMap map) {
+        List<Object> content = new ArrayList<>();
+        map.cells(Bytes.EMPTY, (name, value) -> content.add(List.of(name, value)));
+        for (Keyspace keyspace : Keyspace.values()) {
+            map.scan(
+                    keyspace,
+                    KeyRange.ALL,
+                    map.newest(),
+                    false,
+                    (key, live) -> content.add(List.of(keyspace, key, live)));
+        }
+        return content;
     }
 }

@@ -193,7 +193,7 @@ final class EntryCodecTest {
     @Test
     void everyEntryReadsBackAsItWasWritten() {
         for (int seed = 0; seed < 5_000; seed++) {
-            LogEntry entry = new RandomEntries(new SplittableRandom(seed)).entry();
+            LogEntry entry = new RandomRecords(new SplittableRandom(seed)).any(LogEntry.class);
             assertEquals(new Decoded.Entry(entry), EntryCodec.decode(EntryCodec.encode(entry)), "seed " + seed);
         }
     }

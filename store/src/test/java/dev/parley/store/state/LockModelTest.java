@@ -80,6 +80,9 @@ final class LockModelTest {
 
         Run(int seed) {
             random = new SplittableRandom(seed);
+            if (seed % 4 > 0) { // entries of every level are replayed, so some seeds stay at the first one
+                script.leadAtNewestLevel();
+            }
         }
 
         void play() {

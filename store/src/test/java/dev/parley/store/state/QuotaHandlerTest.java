@@ -150,7 +150,7 @@ final class QuotaHandlerTest {
             StateScript fresh = new StateScript();
             SplittableRandom random = new SplittableRandom(seed);
             RandomCommands commands = new RandomCommands(random.split());
-            long epoch = fresh.lead();
+            long epoch = fresh.leadAtNewestLevel();
             for (int round = 0; round < 150; round++) {
                 Bytes prefix = prefixes.get(random.nextInt(prefixes.size()));
                 Command about = random.nextInt(4) == 0

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** Records of every kind that a sealed interface permits, from a seed: what is new is tried without a word here. */
@@ -26,11 +27,29 @@ final class RandomRecords {
     private static final int TRIES_MAX = 10_000;
     private static final String[] TEXTS = {"", "a", "n1", "l2", "text/plain", "é€𝄞", "x".repeat(300)};
 
+    private static final Map<Class<?>, List<Class<?>>> KINDS = new ConcurrentHashMap<>();
+    private static final Map<Class<?>, RecordComponent[]> COMPONENTS = new ConcurrentHashMap<>();
+
+    /** Takes the choice of some values away from chance. */
+    interface Values {
+        /**
+         * @param type that of the component, and then that of its elements if nothing was chosen for the whole
+         * @return empty to leave the value to chance
+         */
+        Optional<Object> choose(RecordComponent component, Type type);
+    }
+
     private final SplittableRandom random;
+    private final Values chosen;
     private boolean tails = true;
 
     RandomRecords(SplittableRandom random) {
+        this(random, (component, type) -> Optional.empty());
+    }
+
+    RandomRecords(SplittableRandom random, Values chosen) {
         this.random = random;
+        this.chosen = chosen;
     }
 
     /** Leaves tagged components at their defaults, so that a seed yields the same records as before they were added. */
@@ -49,13 +68,14 @@ final class RandomRecords {
     }
 
     <T> T any(Class<T> type) {
-        List<Class<?>> kinds = kinds(type).toList();
+        List<Class<?>> kinds =
+                KINDS.computeIfAbsent(type, missing -> kinds(missing).toList());
         return type.cast(make(kinds.get(random.nextInt(kinds.size()))));
     }
 
     /** A record whose constructor accepts what it was given; most refuse some numbers and texts. */
     private Object make(Class<?> type) {
-        RecordComponent[] components = type.getRecordComponents();
+        RecordComponent[] components = COMPONENTS.computeIfAbsent(type, Class::getRecordComponents);
         Class<?>[] types =
                 Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
         try {
@@ -65,7 +85,7 @@ final class RandomRecords {
                 Object[] values = Arrays.stream(components)
                         .map(component -> !tails && component.isAnnotationPresent(Tagged.class)
                                 ? RecordTail.absent(component)
-                                : value(component.getGenericType()))
+                                : value(component, component.getGenericType()))
                         .toArray();
                 try {
                     return constructor.newInstance(values);
@@ -81,12 +101,16 @@ final class RandomRecords {
         throw new AssertionError(type + " accepts nothing of " + TRIES_MAX + " tries");
     }
 
-    private Object value(Type type) {
+    private Object value(RecordComponent component, Type type) {
+        return chosen.choose(component, type).orElseGet(() -> byChance(component, type));
+    }
+
+    private Object byChance(RecordComponent component, Type type) {
         if (type instanceof ParameterizedType generic) {
             Type of = generic.getActualTypeArguments()[0];
             if (generic.getRawType() == Optional.class) {
                 // Several formats write 0 for no number.
-                Object there = of == Long.class ? (Object) Math.max(1, number()) : value(of);
+                Object there = of == Long.class ? (Object) Math.max(1, number()) : value(component, of);
                 return random.nextBoolean() ? Optional.empty() : Optional.of(there);
             }
             if (generic.getRawType() == Map.class) {
@@ -94,7 +118,7 @@ final class RandomRecords {
             }
             List<Object> list = new ArrayList<>();
             for (int size = random.nextInt(4); size > 0; size--) {
-                list.add(value(of));
+                list.add(value(component, of));
             }
             return list;
         }

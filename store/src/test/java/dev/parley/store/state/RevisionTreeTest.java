@@ -50,7 +50,7 @@ final class RevisionTreeTest {
 
     private static StateScript random(int seed) {
         StateScript script = new StateScript();
-        long epoch = script.lead();
+        long epoch = script.leadAtNewestLevel();
         RandomCommands commands = new RandomCommands(new SplittableRandom(seed));
         while (script.revision() < REVISIONS) {
             Submission[] batch = new Submission[3];

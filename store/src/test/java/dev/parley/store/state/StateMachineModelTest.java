@@ -72,7 +72,8 @@ final class StateMachineModelTest {
         Run(int seed) {
             random = new SplittableRandom(seed);
             commands = new RandomCommands(random.split());
-            model.epoch = script.lead();
+            // Entries of every level are replayed, so some seeds stay at the first one.
+            model.epoch = seed % 4 == 0 ? script.lead() : script.leadAtNewestLevel();
             model.history.put(0L, new TreeMap<>());
         }
 
