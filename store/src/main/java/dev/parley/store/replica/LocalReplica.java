@@ -9,6 +9,7 @@ import dev.parley.store.log.LogEvent;
 import dev.parley.store.log.LogTail;
 import dev.parley.store.log.ReplicaFault;
 import dev.parley.store.log.ReplicatedLog;
+import dev.parley.store.memory.AnswerMemory;
 import dev.parley.store.storage.StateStore;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.turns.Turns;

@@ -2,6 +2,7 @@ package dev.parley.store.replica;
 
 import dev.parley.store.command.EncodedSubmission;
 import dev.parley.store.command.Submission;
+import dev.parley.store.memory.AnswerMemory;
 import dev.parley.store.replica.CostEstimate.Cost;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.turns.Party;

@@ -5,6 +5,7 @@ import dev.parley.store.command.Submission;
 import dev.parley.store.data.MapView;
 import dev.parley.store.log.LogEvent;
 import dev.parley.store.log.ReplicatedLog;
+import dev.parley.store.memory.AnswerMemory;
 import dev.parley.store.replica.Replica.Refusal;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.storage.StateStore.Position;

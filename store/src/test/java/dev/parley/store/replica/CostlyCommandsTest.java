@@ -17,6 +17,7 @@ import dev.parley.store.command.Submission;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
+import dev.parley.store.memory.AnswerMemory;
 import dev.parley.store.replica.HandDriven.Promise;
 import dev.parley.store.replica.Replica.Refusal;
 import dev.parley.store.replica.Replica.Result;

@@ -6,7 +6,7 @@ import dev.parley.store.command.Submission;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.log.LogTail;
-import dev.parley.store.replica.AnswerMemory;
+import dev.parley.store.memory.AnswerMemory;
 import dev.parley.store.replica.LocalReplica;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.StateStore;

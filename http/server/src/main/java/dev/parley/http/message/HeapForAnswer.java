@@ -1,6 +1,6 @@
 package dev.parley.http.message;
 
-import dev.parley.store.replica.AnswerMemory;
+import dev.parley.store.memory.AnswerMemory;
 
 /** Counts the answer to a command toward its request's part of the {@link HeapShare}. The request's end releases it. */
 public record HeapForAnswer(HeapShare.Part heap) implements AnswerMemory {

@@ -17,7 +17,7 @@ import dev.parley.store.command.Submission;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.log.LogTail;
-import dev.parley.store.replica.AnswerMemory;
+import dev.parley.store.memory.AnswerMemory;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.DamagedTables;
 import dev.parley.store.storage.StateView;

@@ -1,4 +1,4 @@
-package dev.parley.store.replica;
+package dev.parley.store.memory;
 
 /**
  * The memory for one request's answer, from before its command is proposed until its client has read the response. Sizes are those of
