@@ -190,21 +190,23 @@ public final class Locks {
      * @return what others may get now
      */
     public static Set<LockName> endClaims(StateMap map, long lease, long revision, List<Change> changes) {
-        Map<Bytes, Bytes> found = new LinkedHashMap<>();
-        map.cells(SystemKeys.claims(lease), (name, content) -> {
-            found.put(name, content);
-            return true;
-        });
-        Map<LockName, Boolean> touched = new LinkedHashMap<>();
-        found.forEach((cell, content) -> {
+        List<Bytes> cells = new ArrayList<>();
+        // The cells of one lock are neighbors, so grouping them keeps their order.
+        Map<LockName, List<Claim>> byLock = new LinkedHashMap<>();
+        map.cells(SystemKeys.claims(lease), (cell, content) -> {
             BinaryReader in = new BinaryReader(content);
-            LockName name = LockName.read(in);
-            Claim claim = new Claim(lease, in.text(), 0);
-            map.removeCell(cell);
-            find(map, name).ifPresent(lock -> put(map, name, removeClaim(map, name, lock, claim, revision, changes)));
-            touched.put(name, true);
+            byLock.computeIfAbsent(LockName.read(in), name -> new ArrayList<>()).add(new Claim(lease, in.text(), 0));
+            return cells.add(cell);
         });
-        return touched.keySet();
+        cells.forEach(map::removeCell);
+        byLock.forEach((name, claims) -> find(map, name).ifPresent(lock -> {
+            Lock rest = lock;
+            for (Claim claim : claims) {
+                rest = removeClaim(map, name, rest, claim, revision, changes);
+            }
+            put(map, name, rest);
+        }));
+        return byLock.keySet();
     }
 
     /**
