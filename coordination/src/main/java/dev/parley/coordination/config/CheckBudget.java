@@ -1,5 +1,6 @@
 package dev.parley.coordination.config;
 
+import dev.parley.store.turns.Turns;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +15,13 @@ final class CheckBudget {
     /** Limits an operation that cannot pause, such as compiling a pattern, because it keeps other requests from their turns. */
     static final long STEPS_WITHOUT_PAUSE_MAX = 50_000_000;
 
+    /** A smaller check never pauses, so an ordinary change does not wait behind the long checks of others. */
     private static final long STEPS_PER_PAUSE = 50_000;
+
+    private static final long STEPS_PER_VALUE = 200;
+
+    /** Of a parsed schema or value. */
+    private static final long BYTES_PER_STEP = 10;
 
     private final CheckPacer pacer;
     private final long schemaBytes;
@@ -22,6 +29,7 @@ final class CheckBudget {
     private long steps;
     private long pausedAt;
     private long bytes;
+    private boolean isUsed;
 
     /** Kept because the library wraps or ignores some exceptions. */
     private @Nullable RuntimeException ending;
@@ -40,11 +48,13 @@ final class CheckBudget {
      */
     <T> T run(long valueBytes, Supplier<T> check) {
         this.valueBytes = valueBytes;
+        pausedAt -= steps; // the work on earlier values counts toward the next pause
         steps = 0;
-        pausedAt = 0;
         ending = null;
         try {
-            pause();
+            spend(STEPS_PER_VALUE + (valueBytes + (isUsed ? 0 : schemaBytes)) / BYTES_PER_STEP);
+            isUsed = true;
+            pauseIfDue();
             T result = check.get();
             requireRunning();
             return result;
@@ -52,6 +62,8 @@ final class CheckBudget {
             throw ending == null ? UnusableSchema.of(failure) : ending;
         } catch (StackOverflowError overflow) {
             throw UnusableSchema.tooDeep();
+        } finally {
+            Turns.count((int) Math.min(steps, STEPS_PER_PAUSE)); // so that many small schemas need a turn together
         }
     }
 
@@ -76,12 +88,9 @@ final class CheckBudget {
     }
 
     void pauseIfDue() {
-        if (steps - pausedAt >= STEPS_PER_PAUSE) {
-            pause();
+        if (steps - pausedAt < STEPS_PER_PAUSE) {
+            return;
         }
-    }
-
-    private void pause() {
         pausedAt = steps;
         try {
             pacer.pause(schemaBytes + valueBytes + bytes);

@@ -1,6 +1,6 @@
 package dev.parley.coordination.config;
 
-/** Decides when the check of a schema may continue. The check calls it for each value, and after each fraction of a millisecond of work. */
+/** Decides when the check of a schema may continue. The check calls it after each fraction of a millisecond of work. */
 @FunctionalInterface
 interface CheckPacer {
     /**

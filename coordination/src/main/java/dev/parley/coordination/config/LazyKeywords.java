@@ -281,6 +281,7 @@ final class LazyKeywords {
                             () -> use(compiled -> {
                                 budget.spend(
                                         argumentSteps + KeywordCosts.ofValue(getKeyword(), getSchemaNode(), value));
+                                budget.pauseIfDue();
                                 return compiled.validate(evaluation, value, root, location);
                             }));
         }

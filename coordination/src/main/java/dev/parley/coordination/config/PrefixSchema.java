@@ -15,12 +15,15 @@ import org.jspecify.annotations.Nullable;
 
 /** The schema of a prefix, for the values of one request or vote. It is compiled when it first covers a value. Not thread-safe. */
 public final class PrefixSchema {
+    private static final int BYTES_PER_PAUSE = 16 << 10;
+
     private final SchemaScope scope;
     private final Bytes text;
     private final SealingKeys keys;
     private final CheckPacer pacer;
     private @Nullable BoundedSchema compiled;
     private @Nullable SchemaOutline outline;
+    private int bytesSincePause;
 
     PrefixSchema(SchemaScope scope, Bytes text, SealingKeys keys, CheckPacer pacer) {
         this.scope = scope;
@@ -48,13 +51,14 @@ public final class PrefixSchema {
 
     List<String> brokenRules(CheckedValue entry) {
         String path = entry.path().toString();
+        pace(path.length());
         if (scope.matches(path)) {
             return ApplicationSchemas.describedBy(entry.path()).isPresent() ? List.of() : validate(entry);
         }
         if (!scope.endsInLayerOf(path)) {
             return List.of();
         }
-        pacer.pause(0); // each of a thousand schemas may parse the entry
+        pace(entry.json().size());
         List<String> rules = new ArrayList<>();
         long chars = 0;
         for (JsonNode covered : CoveredValues.of(scope, path, entry.json())) {
@@ -70,6 +74,15 @@ public final class PrefixSchema {
             }
         }
         return rules;
+    }
+
+    /** Finding the values that the prefix covers is work too, which each of a thousand schemas may do for each entry. */
+    private void pace(int bytes) {
+        bytesSincePause += bytes;
+        if (bytesSincePause > BYTES_PER_PAUSE) {
+            bytesSincePause = 0;
+            pacer.pause(0);
+        }
     }
 
     private List<String> validate(CheckedValue value) {

@@ -45,6 +45,8 @@ public final class SchemaOutline {
     /** The memory of an outline's key or subschema. */
     private static final int ITEM_BYTES = 128;
 
+    private static final int ITEMS_WITHOUT_TURN_MAX = 2_000;
+
     /**
      * All outlines of one schema. Places with the same subschemas share an outline, or a recursive schema would have one for every place of
      * a document.
@@ -54,13 +56,38 @@ public final class SchemaOutline {
         final IdentityHashMap<JsonNode, Integer> numbers = new IdentityHashMap<>();
         final Map<List<Integer>, SchemaOutline> bySubschemas = new HashMap<>();
         long bytes;
+        long visited;
 
         Outlines(JsonNode root) {
             this.root = root;
         }
 
+        /** Of these subschemas and their branches and targets, the ones that say anything about keys or types. */
+        private List<JsonNode> declaring(List<JsonNode> direct) {
+            List<JsonNode> declaring = new ArrayList<>();
+            Set<JsonNode> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+            Deque<JsonNode> remaining = new ArrayDeque<>(direct);
+            while (!remaining.isEmpty()) {
+                JsonNode schema = remaining.remove();
+                if (schema.isObject() && seen.add(schema)) {
+                    if (OTHER_DECLARING_KEYWORDS.stream().anyMatch(schema::has)
+                            || NUMERIC_KEYWORDS.stream().anyMatch(schema::has)) {
+                        declaring.add(schema);
+                    }
+                    BRANCH_LISTS.forEach(keyword -> schema.path(keyword).forEach(remaining::add));
+                    BRANCHES.forEach(keyword -> remaining.add(schema.path(keyword)));
+                    String reference = schema.path("$ref").asText();
+                    if (reference.equals("#") || reference.startsWith("#/")) {
+                        remaining.add(root.at(reference.substring(1)));
+                    }
+                }
+            }
+            visited += seen.size();
+            return declaring;
+        }
+
         SchemaOutline of(List<JsonNode> direct) {
-            List<JsonNode> schemas = declaring(root, direct);
+            List<JsonNode> schemas = declaring(direct);
             List<Integer> key = schemas.stream()
                     .map(schema -> numbers.computeIfAbsent(schema, absent -> numbers.size()))
                     .toList();
@@ -90,29 +117,6 @@ public final class SchemaOutline {
     /** The methods that lead to other places throw {@link UnusableSchema} once all outlines together are too large. */
     public static SchemaOutline of(JsonNode schema) {
         return new Outlines(schema).of(List.of(schema));
-    }
-
-    /** Of these subschemas and their branches and targets, the ones that say anything about keys or types. */
-    private static List<JsonNode> declaring(JsonNode root, List<JsonNode> direct) {
-        List<JsonNode> declaring = new ArrayList<>();
-        Set<JsonNode> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-        Deque<JsonNode> remaining = new ArrayDeque<>(direct);
-        while (!remaining.isEmpty()) {
-            JsonNode schema = remaining.remove();
-            if (schema.isObject() && seen.add(schema)) {
-                if (OTHER_DECLARING_KEYWORDS.stream().anyMatch(schema::has)
-                        || NUMERIC_KEYWORDS.stream().anyMatch(schema::has)) {
-                    declaring.add(schema);
-                }
-                BRANCH_LISTS.forEach(keyword -> schema.path(keyword).forEach(remaining::add));
-                BRANCHES.forEach(keyword -> remaining.add(schema.path(keyword)));
-                String reference = schema.path("$ref").asText();
-                if (reference.equals("#") || reference.startsWith("#/")) {
-                    remaining.add(root.at(reference.substring(1)));
-                }
-            }
-        }
-        return declaring;
     }
 
     private void declare(JsonNode schema) {
@@ -188,7 +192,9 @@ public final class SchemaOutline {
         if (outlines.bytes > CheckBudget.BYTES_MAX) {
             throw UnusableSchema.tooLarge();
         }
-        Turns.compute(outlines.bytes);
+        if (outlines.visited + outlines.bytes / ITEM_BYTES > ITEMS_WITHOUT_TURN_MAX) {
+            Turns.compute(outlines.bytes);
+        }
         return outlines.of(schemas.stream().flatMap(subschemas).toList());
     }
 

@@ -94,6 +94,16 @@ final class BoundedSchemaTest {
     }
 
     @Test
+    void aSmallCheckNeverPausesButManyOfThemDo() {
+        var schema = new BoundedSchema(json("{'type':'integer','maximum':9}"), this::pause);
+        JsonNode value = BoundedSchema.parse(json("1"));
+        assertEquals(List.of(), messages(schema, value, false));
+        assertEquals(0, pauses);
+        IntStream.range(0, 1_000).forEach(i -> messages(schema, value, false));
+        assertTrue(pauses > 0);
+    }
+
+    @Test
     void aMissingTargetIsFoundBehindOtherReferences() {
         String schema = "{'$ref':'#/$defs/a','$defs':{'a':{'items':{'$ref':'#/$defs/b'}}}}";
         assertTrue(BoundedSchema.malformation(json(schema), true, this::pause)
