@@ -58,6 +58,7 @@ final class RunningNode {
         });
         // Before the node, which may replay log entries while it opens.
         HeapWatch.start();
+        FullHeapWarning.start();
         try {
             var running = new RunningNode(config);
             Runtime.getRuntime().addShutdownHook(new Thread(running::stop, "stop"));

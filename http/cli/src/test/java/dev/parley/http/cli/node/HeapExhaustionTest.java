@@ -12,7 +12,7 @@ final class HeapExhaustionTest {
     private static final long NO_ROOM = 140 << 10;
     private static final long YOUNG_GENERATION = HEAP_BYTES / 4;
 
-    private final HeapExhaustion exhaustion = new HeapExhaustion();
+    private final HeapExhaustion exhaustion = new HeapExhaustion(HEAP_BYTES);
     private final Random random = new Random(1);
     private long millis;
     private long collectingMillis;
@@ -57,10 +57,7 @@ final class HeapExhaustionTest {
     private boolean runAndCollect(long runMillis, long collectMillis, long roomBytes) {
         millis += runMillis + collectMillis;
         collectingMillis += collectMillis;
-        return exhaustion.isReachedWith(new HeapExhaustion.Sample(
-                TimeUnit.MILLISECONDS.toNanos(millis),
-                TimeUnit.MILLISECONDS.toNanos(collectingMillis),
-                roomBytes,
-                HEAP_BYTES));
+        return exhaustion.isReachedWith(
+                TimeUnit.MILLISECONDS.toNanos(millis), TimeUnit.MILLISECONDS.toNanos(collectingMillis), roomBytes);
     }
 }

@@ -4,11 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.ThreadMXBean;
 import dev.parley.store.FreshJvm;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,42 +23,35 @@ final class HeapWatchTest {
     }
 
     public static void main(String[] arguments) {
+        var watch = new HeapWatch();
         System.gc();
-        assertEquals(List.of(), faultsAfterCollectingForAMinute(new HeapWatch((message, cause) -> {}).sample()));
+        assertFalse(isExhaustedAfterCollecting(watch, 0));
 
-        HeapExhaustion.Sample full = sampleOfFullHeap();
+        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long allocated = threads.getCurrentThreadAllocatedBytes();
+        isExhaustedAfterCollecting(watch, 1);
+        assertEquals(allocated, threads.getCurrentThreadAllocatedBytes(), "the watch allocates");
 
-        assertTrue(full.collectingNanos() > 0);
-        List<String> faults = faultsAfterCollectingForAMinute(full);
-        assertFalse(faults.isEmpty(), full::toString);
-        assertTrue(
-                faults.getFirst().contains("garbage collection; start the node with a larger heap"), faults::toString);
-    }
-
-    private static HeapExhaustion.Sample sampleOfFullHeap() {
-        var watch = new HeapWatch((message, cause) -> {});
+        boolean isExhausted;
         try {
             while (true) {
                 LIVE.add(new byte[16 << 10]);
             }
         } catch (OutOfMemoryError full) {
-            // Taking a sample needs some memory.
-            for (int freed = 0; freed < 64; freed++) {
-                LIVE.removeLast();
-            }
+            isExhausted = isExhaustedAfterCollecting(watch, 2);
         }
-        HeapExhaustion.Sample sample = watch.sample();
         LIVE.clear();
-        return sample;
+        assertTrue(isExhausted);
+        assertTrue(watch.collectingNanos() > 0);
     }
 
-    private static List<String> faultsAfterCollectingForAMinute(HeapExhaustion.Sample heap) {
-        List<String> faults = new ArrayList<>();
-        var watch = new HeapWatch((message, cause) -> faults.add(message));
-        for (int second = 0; second < 60; second++) {
-            long nanos = TimeUnit.SECONDS.toNanos(second);
-            watch.check(new HeapExhaustion.Sample(nanos, nanos, heap.roomBytes(), heap.heapBytesMax()));
+    private static boolean isExhaustedAfterCollecting(HeapWatch watch, int minute) {
+        for (long second = 60L * minute; second < 60L * (minute + 1); second++) {
+            watch.collectingNanos();
+            if (watch.isExhausted(second * 1_000_000_000, second * 1_000_000_000)) {
+                return true;
+            }
         }
-        return faults;
+        return false;
     }
 }

@@ -18,7 +18,7 @@ public final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEve
     private static final long BYTES_MAX = 1 << 20;
 
     /** A process that ends must not wait long for a stalled log, because other nodes may be about to take over its work. */
-    static final Duration FLUSH_TIMEOUT = Duration.ofMillis(500);
+    private static final Duration FLUSH_TIMEOUT = Duration.ofMillis(500);
 
     /** The appender that was started last. Logging is configured for the whole process. */
     private static volatile Optional<QueuedAppender> current = Optional.empty();
@@ -43,11 +43,7 @@ public final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEve
 
     /** Writes the lines that are still queued. Code that halts the process must call this first. */
     public static void flush() {
-        flush(FLUSH_TIMEOUT);
-    }
-
-    static void flush(Duration timeout) {
-        current.ifPresent(appender -> appender.queue.flush(timeout));
+        current.ifPresent(appender -> appender.queue.flush(FLUSH_TIMEOUT));
     }
 
     public static long droppedLines() {
