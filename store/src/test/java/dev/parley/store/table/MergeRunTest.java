@@ -65,9 +65,11 @@ final class MergeRunTest {
     }
 
     private void merge(int from, int to, long compactionRevision, LongPredicate olderMayHold) {
+        merge(from, to, new MergeRetention(compactionRevision, to == newestFirst.size(), olderMayHold));
+    }
+
+    private void merge(int from, int to, MergeRetention retention) {
         List<Table> chosen = List.copyOf(newestFirst.subList(from, to));
-        List<Table> older = List.copyOf(newestFirst.subList(to, newestFirst.size()));
-        MergeRetention retention = new MergeRetention(compactionRevision, older.isEmpty(), olderMayHold);
         List<Table> merged = new MergeRun(
                         disk, catalog, 2048, chosen, retention, MergeRun.ONE_TABLE, () -> false, () -> {})
                 .run()
@@ -108,6 +110,22 @@ final class MergeRunTest {
         merge(0, 2, 4);
         assertTrue(map().liveAt(Keyspace.KV, KEY, 4).isEmpty());
         assertTrue(map().liveAt(Keyspace.KV, Key.of("b"), 4).isPresent());
+    }
+
+    @Test
+    void aPieceKeepsOnlyTheMarkersThatHideSomethingInOlderTables() {
+        put(1, KEY);
+        flush(2, into -> into.putCell(CELL, Bytes.utf8("old")));
+        flush(3, into -> {
+            into.put(Keyspace.KV, KEY, new Version.Tombstone(3));
+            into.put(Keyspace.KV, Key.of("unknown"), new Version.Tombstone(3));
+            into.removeCell(CELL);
+            into.removeCell(Bytes.utf8("unknown"));
+        });
+        merge(0, 1, MergeRetention.between(List.of(), List.copyOf(newestFirst.subList(1, 3)), 4));
+        assertTrue(map().liveAt(Keyspace.KV, KEY, 4).isEmpty(), "the key has come back");
+        assertEquals(Optional.empty(), map().cell(CELL));
+        assertEquals(2, newestFirst.getFirst().info().entries());
     }
 
     @Test
