@@ -17,6 +17,7 @@ QUICK_SUITE = f"{SHORT_LIVED} ./parley consistency suite --quick"
 # The quick suite skips the runs that a machine cannot support, but the gate must not.
 NO_SKIPS = "2>&1 | awk '{ print; fflush() } /^Skipping / { skipped = 1 } END { exit skipped }'"
 PROCEDURES = f'{SHORT_LIVED} ./parley soak --only procedures --upgrade-from "$(.ci/build-release c8ef7c8a)"'
+LARGE_EFFECTS = "./parley soak --only large-effects"
 
 # The trial laptop includes ./mvnw verify on JDK 21, so it takes the place of the step tests.
 SHIFTS = {
@@ -43,6 +44,8 @@ def table(repetitions: bool) -> list[Step]:
     # ProcedurePlannerTest checks which procedures these seeds perform.
     all_seeds = f"status=0; for seed in $(seq 20); do {PROCEDURES} --seed $seed || status=1; done; exit $status"
     procedures = all_seeds if repetitions else f"{PROCEDURES} --seed 15 --rounds 5"
+    during_upgrade = f'{LARGE_EFFECTS} --rounds 4 --upgrade-from "$(.ci/build-release c8ef7c8a)"'
+    large_effects = f"{LARGE_EFFECTS} && {during_upgrade}" if repetitions else f"{LARGE_EFFECTS} --rounds 1"
 
     # fmt: off
     suite_and_stalls = [
@@ -117,6 +120,8 @@ def table(repetitions: bool) -> list[Step]:
         *suite_and_stalls,
         # Up to five nodes start at once, which would starve the nodes of another step.
         Step("procedures", ALWAYS, "alone", "a", 90 if repetitions else 10, procedures, needs=("jars", "released-jar")),
+        # Its 500 clients and three nodes fill both cores.
+        Step("large-effects", ALWAYS, "alone", "a", 60 if repetitions else 10, large_effects, needs=("jars", "released-jar")),
 
         # The tour's nodes have the default timeouts. On JDK 21, the checkout's launcher does not train the JVM in the background.
         Step("first-hour", ALWAYS, "alone", "a", 15, "PARLEY_JAVA_HOME=$(.ci/jdk-21) .ci/trials/first-hour/try", needs=("jars",)),
