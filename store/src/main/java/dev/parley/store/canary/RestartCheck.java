@@ -54,7 +54,7 @@ public final class RestartCheck {
     /** Whether the starting instance becomes a canary. A value that keeps ending its canaries gets no further ones. */
     public static boolean picks(MapView view, long revision, NoteStart start) {
         var client = new ConfigClient(start.client(), start.labels());
-        return Rollouts.find(view, start.rollout())
+        return Rollouts.findLazily(view, start.rollout())
                 .filter(rollout -> mayPick(view, rollout))
                 .filter(rollout -> !TargetMarks.of(view, rollout.id()).tried().contains(start.target()))
                 .filter(rollout ->

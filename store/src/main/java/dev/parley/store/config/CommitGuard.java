@@ -4,14 +4,20 @@ import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.ConfigScope;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.Outcome;
+import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.MapView;
 import dev.parley.store.view.ApplicationSchemas;
 import dev.parley.store.view.ConfigSchemas;
 import dev.parley.store.view.SecretWrites;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Makes changes of the configuration serializable. A node computes and checks a change on a snapshot, and the state machine refuses the
@@ -61,12 +67,24 @@ public final class CommitGuard {
 
     /** Deleted schemas do not count, because a deletion makes no value invalid. */
     private static boolean hasNewerSchema(MapView view, long newest, List<ConfigChange> changes, long since) {
-        return ConfigSchemas.revision(view) > since
-                && ConfigSchemas.all(view, newest).stream()
-                        .filter(schema -> schema.revision() > since)
-                        .map(schema -> new SchemaScope(schema.prefix()).range())
-                        .anyMatch(range -> changes.stream()
-                                .anyMatch(change -> change.json().isPresent() && range.contains(change.path())));
+        if (ConfigSchemas.revision(view) <= Math.max(0, since)) {
+            return false;
+        }
+        NavigableSet<Bytes> paths = changes.stream()
+                .filter(change -> change.json().isPresent())
+                .map(change -> change.path().bytes())
+                .collect(Collectors.toCollection(TreeSet::new));
+        boolean[] isFound = {false};
+        for (KeyRange candidates : SchemaScope.prefixesThatMayApplyTo(paths)) {
+            view.scan(Keyspace.CONFIG_SCHEMA, candidates, newest, false, (prefix, schema) -> {
+                isFound[0] = schema.modRevision() > since && new SchemaScope(prefix).mayApplyToAny(paths);
+                return !isFound[0];
+            });
+            if (isFound[0]) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Guards a difference from the entries of a scope. The refusal names no path, because the caller may be unable to read the scope. */

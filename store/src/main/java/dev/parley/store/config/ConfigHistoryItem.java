@@ -196,6 +196,6 @@ public sealed interface ConfigHistoryItem {
         return record.changes().stream()
                 .filter(change -> change.keyspace() == Keyspace.CONFIG_ROLLOUT)
                 .flatMap(change -> view.liveAt(Keyspace.CONFIG_ROLLOUT, change.key(), record.revision()).stream())
-                .map(Rollout::of);
+                .map(live -> Rollout.of(view, live));
     }
 }

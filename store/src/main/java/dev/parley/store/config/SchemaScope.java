@@ -6,7 +6,11 @@ import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.ProfilePaths;
 import dev.parley.store.view.ApplicationSchemas;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -17,6 +21,7 @@ import java.util.stream.Stream;
  */
 public final class SchemaScope {
     private static final int LAYER_SEGMENTS = 2;
+    private static final int SEARCHES_MAX = 4_096;
 
     private final String prefix;
     private final List<String> segments;
@@ -34,6 +39,35 @@ public final class SchemaScope {
     /** The entries that can hold a value to which the schema applies. */
     public KeyRange range() {
         return rangeOf(LAYER_SEGMENTS);
+    }
+
+    /** Whether one of the paths is in the {@link #range}. */
+    boolean mayApplyToAny(NavigableSet<Bytes> paths) {
+        Bytes start = range().start();
+        Bytes next = paths.ceiling(start);
+        return next != null && next.startsWith(start);
+    }
+
+    /**
+     * The ranges in which to look for the schemas of these paths, so that those of other applications need not be read. Such a prefix begins
+     * with a star, continues the first segment of a path, or ends within that segment.
+     */
+    static Set<KeyRange> prefixesThatMayApplyTo(Collection<Bytes> paths) {
+        Set<KeyRange> ranges = new LinkedHashSet<>(List.of(KeyRange.prefix(Bytes.utf8("*"))));
+        for (Bytes path : paths) {
+            for (int end = 1; end <= path.size(); end++) {
+                Bytes start = Bytes.copyOf(path.unsafeArray(), 0, end);
+                if (path.at(end - 1) == '/') {
+                    ranges.add(KeyRange.prefix(start));
+                    break;
+                }
+                ranges.add(KeyRange.single(new Key(start)));
+            }
+            if (ranges.size() > SEARCHES_MAX) {
+                return Set.of(KeyRange.ALL);
+            }
+        }
+        return ranges;
     }
 
     private KeyRange rangeOf(int segmentsMax) {

@@ -49,6 +49,8 @@ public enum Keyspace {
     CONFIG_PROTECTION(42),
     /** Changes of the configuration that were submitted for approval, see {@link Reviews}. */
     CONFIG_REVIEW(43),
+    /** The paths of the roll-outs under the same names, see {@link dev.parley.store.view.RolloutPaths}. */
+    CONFIG_ROLLOUT_PATHS(44),
     /** How much may be stored below prefixes of keys, see {@link Quotas}. */
     QUOTA(130);
 
@@ -79,6 +81,7 @@ public enum Keyspace {
             case 41 -> CONFIG_TRAIL;
             case 42 -> CONFIG_PROTECTION;
             case 43 -> CONFIG_REVIEW;
+            case 44 -> CONFIG_ROLLOUT_PATHS;
             case 130 -> QUOTA;
             default -> throw new Malformed("unknown keyspace code " + code);
         };

@@ -61,6 +61,7 @@ import java.util.HexFormat;
  *   config-ack/ revision key    the report without a holder made at this revision, below format level 24; no content
  *   rollouts                    8 count of roll-outs remembered
  *   rollouts-under-way          8 each: those that have not ended, oldest first
+ *   rollout-turn                8 the roll-out with which the next tick begins, if the last tick has left some out
  *   rollout-author/ id          who started a listed roll-out, see {@link dev.parley.store.view.RolloutAuthors}
  *   rollout-tally/ id           what its clients said, see {@link Rollouts.Tally}
  *   rollout-reader/ id client   a client that was shown the new value, see {@link Rollouts.Reader}
@@ -180,6 +181,7 @@ public final class SystemKeys {
     public static final Bytes ROLLOUT_COUNT = Bytes.utf8("rollouts");
     public static final Bytes ROLLOUT_AUTHORS = Bytes.utf8("rollout-author/");
     public static final Bytes ROLLOUTS_UNDER_WAY = Bytes.utf8("rollouts-under-way");
+    public static final Bytes ROLLOUT_TURN = Bytes.utf8("rollout-turn");
 
     public static final Bytes CONFIG_ARCHIVE = Bytes.utf8("config-archive");
     public static final Bytes CONFIG_SERIES = Bytes.utf8("config-series/");

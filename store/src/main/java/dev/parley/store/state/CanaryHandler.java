@@ -203,7 +203,7 @@ final class CanaryHandler {
 
     static Outcome recordCensus(BatchContext run, LeaderCommand.RecordCensus command) {
         long id = command.rollout();
-        Optional<Rollout> found = Rollouts.find(run.map(), id).filter(Rollout::isUnderWay);
+        Optional<Rollout> found = Rollouts.findLazily(run.map(), id).filter(Rollout::isUnderWay);
         if (found.isEmpty()
                 || !Rollouts.hasTargets(run.map(), id)
                 || command.age() < Rollouts.censusAge(run.map(), id)) {
@@ -246,7 +246,7 @@ final class CanaryHandler {
         Pick pick = Pick.of(run.map(), start.rollout(), start.client()).asCanarySince(run.nextRevision());
         addCanaries(
                 run,
-                Rollouts.find(run.map(), start.rollout()).orElseThrow(),
+                Rollouts.findLazily(run.map(), start.rollout()).orElseThrow(),
                 new TreeMap<>(Map.of(start.client(), pick)));
         return Optional.of(pick.revision());
     }

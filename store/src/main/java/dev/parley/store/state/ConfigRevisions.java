@@ -71,7 +71,7 @@ final class ConfigRevisions {
                 .or(() -> record.changes().stream()
                         .filter(change -> change.keyspace() == Keyspace.CONFIG_ROLLOUT)
                         .flatMap(change -> view.liveAt(change.keyspace(), change.key(), record.revision()).stream())
-                        .map(rollout -> Rollout.of(rollout).comment())
+                        .map(rollout -> Rollout.of(view, rollout).comment())
                         .findFirst())
                 .orElse("");
     }

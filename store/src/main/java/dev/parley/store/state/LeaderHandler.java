@@ -38,10 +38,7 @@ final class LeaderHandler {
     private static Outcome tick(BatchContext run, Tick tick) {
         long previousTickMillis = SystemKeys.number(run.map(), SystemKeys.TICK, tick.atMillis());
         ClusterClock.tick(run.map(), tick.atMillis());
-        if (run.hasTrials()) {
-            TrialHandler.tick(run, previousTickMillis, tick.atMillis());
-        }
-        RolloutHandler.tick(run);
+        RolloutTick.run(run, previousTickMillis, tick.atMillis());
         JobHandler.tick(run);
         ConfigRevisions.tick(run);
         IdempotencyHandler.tick(run);

@@ -45,7 +45,7 @@ final class ListedRollouts {
         }
         List<Rollout> oldest = new ArrayList<>(1);
         run.map().scan(Keyspace.CONFIG_ROLLOUT, KeyRange.ALL, run.revision(), false, (key, live) -> {
-            Rollout found = Rollout.of(live);
+            Rollout found = Rollout.of(run.unkept(), live);
             if (!found.isUnderWay()) {
                 oldest.add(found);
             }

@@ -137,8 +137,7 @@ final class ProcessHandler {
         remove(run, Keyspace.PROCESS, Processes.keyOf(name), changes);
         List<Placement> placements = Processes.placements(run.map(), name);
         placements.stream().filter(each -> each.stage().isOver()).forEach(each -> remove(run, each, changes));
-        Processes.records(run.map(), name, "", Limits.RECORDS_PER_PROCESS_MAX)
-                .forEach(item -> remove(run, Keyspace.RECORD, Processes.recordKey(name, item.key()), changes));
+        Processes.recordKeys(run.unkept(), name).forEach(key -> remove(run, Keyspace.RECORD, key, changes));
         run.map().removeCell(SystemKeys.handedOver(name));
         run.map().removeCell(SystemKeys.lastNode(name));
         run.map().removeCell(SystemKeys.job(name));
@@ -289,8 +288,7 @@ final class ProcessHandler {
     }
 
     private static boolean isFull(BatchContext run, String name) {
-        int max = Limits.RECORDS_PER_PROCESS_MAX;
-        return Processes.records(run.map(), name, "", max).size() >= max;
+        return Processes.countRecords(run.map(), name, run.revision()) >= Limits.RECORDS_PER_PROCESS_MAX;
     }
 
     // -- writing --------------------------------------------------------------------------------------------------

@@ -1,6 +1,7 @@
 package dev.parley.store.state;
 
 import dev.parley.store.canary.PauseCause;
+import dev.parley.store.command.ConfigScope;
 import dev.parley.store.command.EmergencyOverride;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ProtectedScope;
@@ -8,6 +9,7 @@ import dev.parley.store.command.ProtectionCommand;
 import dev.parley.store.command.ProtectionPolicy;
 import dev.parley.store.command.Submission;
 import dev.parley.store.config.ProtectionCheck;
+import dev.parley.store.data.Bytes;
 import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
@@ -118,12 +120,17 @@ final class ProtectionHandler {
 
     private void pauseRollouts(Predicate<Rollout> isForbidden, PauseCause cause, String reason) {
         for (long id : Rollouts.underWay(run.map())) {
-            Rollout rollout = Rollouts.find(run.map(), id).orElseThrow();
-            if (scopes.stream().anyMatch(scope -> rollout.paths().stream().anyMatch(scope::covers))
-                    && isForbidden.test(rollout)) {
+            Rollout rollout = Rollouts.findLazily(run.map(), id).orElseThrow();
+            if (scopes.stream().anyMatch(scope -> covers(scope, rollout)) && isForbidden.test(rollout)) {
                 RolloutHandler.pause(run, rollout, Optional.of(cause), reason);
             }
         }
+    }
+
+    private static boolean covers(ProtectedScope scope, Rollout rollout) {
+        return scope.isProfile()
+                ? rollout.paths().stream().anyMatch(scope::covers)
+                : rollout.touches(ConfigScope.prefix(Bytes.utf8(scope.name())));
     }
 
     private Outcome delete(

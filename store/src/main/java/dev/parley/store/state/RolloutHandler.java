@@ -35,6 +35,7 @@ import dev.parley.store.view.Rollout;
 import dev.parley.store.view.Rollout.Begun;
 import dev.parley.store.view.Rollout.State;
 import dev.parley.store.view.RolloutPart;
+import dev.parley.store.view.RolloutPaths;
 import dev.parley.store.view.Rollouts;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,10 +86,10 @@ final class RolloutHandler {
                 proposal.id(),
                 List.of(new Step(revision, plan.stages().getFirst().audience())));
         List<Change> written = new ArrayList<>();
-        List<Key> paths = new ArrayList<>();
+
         for (ConfigChange change : proposal.changes()) {
             Key path = change.path();
-            paths.add(path);
+
             boolean isThere =
                     run.map().liveAt(Keyspace.CONFIG, path, run.revision()).isPresent();
             if (change.json().isPresent() || isThere) {
@@ -102,7 +103,7 @@ final class RolloutHandler {
         }
         Rollout rollout = new Rollout(
                         proposal.id(),
-                        paths,
+                        storePaths(run, proposal, written),
                         plan,
                         proposal.node(),
                         proposal.author(),
@@ -121,8 +122,19 @@ final class RolloutHandler {
         return written;
     }
 
+    private static List<Key> storePaths(BatchContext run, ConfigProposal proposal, List<Change> written) {
+        if (run.formatLevel() < EntryCodec.LEVEL_OF_BOUNDED_WORK) {
+            return proposal.paths();
+        }
+        RolloutPaths paths = RolloutPaths.separate(proposal);
+        Key key = Rollouts.keyOf(proposal.id());
+        run.put(Keyspace.CONFIG_ROLLOUT_PATHS, key, "", RolloutPaths.encode(paths));
+        written.add(new Change(Keyspace.CONFIG_ROLLOUT_PATHS, key));
+        return paths;
+    }
+
     static void started(BatchContext run, long id) {
-        tell(run, "rollout_started", Rollouts.find(run.map(), id).orElseThrow());
+        tell(run, "rollout_started", Rollouts.findLazily(run.map(), id).orElseThrow());
     }
 
     private static void putTrail(BatchContext run, Key path, PathTrail trail) {
@@ -138,6 +150,9 @@ final class RolloutHandler {
     /** With the roll-out that is forgotten goes what it left behind of paths that do not exist any more. */
     private static void forget(BatchContext run, Rollout forgotten, List<Change> written) {
         delete(run, new Change(Keyspace.CONFIG_ROLLOUT, Rollouts.keyOf(forgotten.id())), written);
+        if (RolloutPaths.of(forgotten.paths()).isSeparate()) {
+            delete(run, new Change(Keyspace.CONFIG_ROLLOUT_PATHS, Rollouts.keyOf(forgotten.id())), written);
+        }
         Rollouts.forgetReaders(run.map(), forgotten.id());
         ReviewHandler.rolloutForgotten(run, forgotten);
         Set<Change> alreadyWritten = Set.copyOf(written);
@@ -178,7 +193,7 @@ final class RolloutHandler {
     private static Outcome steer(
             BatchContext run, Submission submission, RolloutCommand.SteerRollout steer, List<String> untried) {
         Optional<Clearance.Emergency> emergency = ProtectionHandler.emergencyOf(submission);
-        Optional<Rollout> found = Rollouts.find(run.map(), steer.rollout());
+        Optional<Rollout> found = Rollouts.findLazily(run.map(), steer.rollout());
         if (found.isEmpty()) {
             return new Outcome.RolloutUnknown(steer.rollout());
         }
@@ -252,21 +267,6 @@ final class RolloutHandler {
         tell(run, event, changed);
     }
 
-    /** Ends the stages whose time is over. Every tick of the leader does it, so it waits for no other node when a leader dies. */
-    static void tick(BatchContext run) {
-        for (long id : Rollouts.underWay(run.map())) {
-            Rollout rollout = Rollouts.find(run.map(), id).orElseThrow();
-            if (!rollout.isDue(ClusterClock.ageMillis(run.map()))) {
-                continue;
-            }
-            if (Rollouts.hasTargets(run.map(), id)) {
-                CanaryHandler.endStage(run, rollout);
-            } else {
-                LegacyStageReview.endStage(run, rollout);
-            }
-        }
-    }
-
     /** Begins the next stage, or finishes the roll-out after its last one. */
     static void advance(BatchContext run, Rollout rollout) {
         if (rollout.isLastStage()) {
@@ -290,19 +290,22 @@ final class RolloutHandler {
     }
 
     static Outcome recordQueryResult(BatchContext run, LeaderCommand.RecordQueryResult command) {
-        Rollouts.find(run.map(), command.rollout()).filter(Rollout::isUnderWay).ifPresent(rollout -> {
-            QueryVerdict verdict = Rollouts.verdict(run.map(), rollout.id()).after(command.result(), command.age());
-            run.map().putCell(SystemKeys.rolloutVerdict(rollout.id()), verdict.encode());
-            QueryCoverage.of(run.map(), rollout.id())
-                    .ifPresent(coverage ->
-                            coverage.after(command.result(), command.age()).store(run.map(), rollout.id()));
-            if (verdict.failuresInARow() >= QueryVerdict.FAILURES_TO_STOP) {
-                String reason = "the health query "
-                        + rollout.plan().healthQuery().orElse("") + " failed " + verdict.failuresInARow()
-                        + " times in a row: " + verdict.latest().detail();
-                takeBack(run, rollout, State.STOPPED, reason);
-            }
-        });
+        Rollouts.findLazily(run.map(), command.rollout())
+                .filter(Rollout::isUnderWay)
+                .ifPresent(rollout -> {
+                    QueryVerdict verdict =
+                            Rollouts.verdict(run.map(), rollout.id()).after(command.result(), command.age());
+                    run.map().putCell(SystemKeys.rolloutVerdict(rollout.id()), verdict.encode());
+                    QueryCoverage.of(run.map(), rollout.id())
+                            .ifPresent(coverage -> coverage.after(command.result(), command.age())
+                                    .store(run.map(), rollout.id()));
+                    if (verdict.failuresInARow() >= QueryVerdict.FAILURES_TO_STOP) {
+                        String reason = "the health query "
+                                + rollout.plan().healthQuery().orElse("") + " failed " + verdict.failuresInARow()
+                                + " times in a row: " + verdict.latest().detail();
+                        takeBack(run, rollout, State.STOPPED, reason);
+                    }
+                });
         return new Outcome.Acknowledged();
     }
 

@@ -4,8 +4,6 @@ import dev.parley.store.canary.AckBlame;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.RolloutCommand.NoteReaders;
-import dev.parley.store.data.Bytes;
-import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.rollout.ConfigClient;
 import dev.parley.store.rollout.RolloutPlan.Threshold;
@@ -21,9 +19,6 @@ import dev.parley.store.view.Rollouts.Tally;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * Counts which clients have the new value of a roll-out and what they report of it, and stops it in the entry that has too many reject it. A
@@ -33,12 +28,10 @@ final class RolloutReports {
     private RolloutReports() {}
 
     static Outcome note(BatchContext run, NoteReaders note) {
+        Optional<Rollout> rollout = Rollouts.findLazily(run.map(), note.rollout());
         for (String client : note.clients()) {
-            // Looked for anew each time, because a client may have stopped it.
-            Optional<Rollout> rollout = Rollouts.find(run.map(), note.rollout()).filter(Rollout::isUnderWay);
-            if (rollout.isPresent()
-                    && Rollouts.reader(run.map(), note.rollout(), client).isEmpty()) {
-                count(run, rollout.get(), client, note.since());
+            if (Rollouts.reader(run.map(), note.rollout(), client).isEmpty()) {
+                rollout.ifPresent(found -> countIfUnderWay(run, found, client, note.since()));
             }
         }
         return new Outcome.Acknowledged();
@@ -47,23 +40,13 @@ final class RolloutReports {
     /** Looks at what a client has just reported. */
     static void reported(BatchContext run, ConfigAck ack) {
         for (long id : Rollouts.underWay(run.map())) {
-            Rollout rollout = Rollouts.find(run.map(), id).orElseThrow();
-            if (isAbout(rollout).test(ack)) {
+            Rollout rollout = Rollouts.findLazily(run.map(), id).orElseThrow();
+            if (rollout.touches(ack.scope())) {
                 since(run, rollout, ack)
                         .filter(since -> ack.revision() >= since)
                         .ifPresent(since -> count(run, rollout, ack.client(), since));
             }
         }
-    }
-
-    /** Tells which reports concern a path of the roll-out. */
-    private static Predicate<ConfigAck> isAbout(Rollout rollout) {
-        TreeSet<Bytes> paths = rollout.paths().stream().map(Key::bytes).collect(Collectors.toCollection(TreeSet::new));
-        return ack -> {
-            Bytes text = ack.scope().text();
-            Bytes next = paths.ceiling(text);
-            return next != null && (ack.scope().isPrefix() ? next.startsWith(text) : next.equals(text));
-        };
     }
 
     /**
@@ -86,8 +69,16 @@ final class RolloutReports {
                         .findFirst());
     }
 
+    /** @param earlier may be outdated, because another client of the same command can stop the roll-out */
+    static void countIfUnderWay(BatchContext run, Rollout earlier, String client, long since) {
+        Rollout rollout = Rollouts.refresh(run.map(), earlier);
+        if (rollout.isUnderWay()) {
+            count(run, rollout, client, since);
+        }
+    }
+
     /** Counts the acks of a client. For a client with sessions, only a rejection matters. */
-    static void count(BatchContext run, Rollout rollout, String client, long since) {
+    private static void count(BatchContext run, Rollout rollout, String client, long since) {
         List<ConfigAck> acks = acksOf(run, rollout, client, since);
         Reader known = Rollouts.reader(run.map(), rollout.id(), client).orElse(new Reader(client, since, Said.NOTHING));
         Optional<ConfigAck> rejection = acks.stream()
@@ -142,10 +133,10 @@ final class RolloutReports {
     /** What the client said of the paths since it has the new value. */
     private static List<ConfigAck> acksOf(BatchContext run, Rollout rollout, String client, long since) {
         List<ConfigAck> acks = new ArrayList<>();
-        Predicate<ConfigAck> isAboutRollout = isAbout(rollout);
+
         run.map().scan(Keyspace.CONFIG_ACK, ConfigAck.keysOf(client), run.revision(), false, (key, live) -> {
             ConfigAck ack = ConfigAck.of(live);
-            if (ack.revision() >= since && isAboutRollout.test(ack)) {
+            if (ack.revision() >= since && rollout.touches(ack.scope())) {
                 acks.add(ack);
             }
             return true;

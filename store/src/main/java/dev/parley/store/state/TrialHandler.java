@@ -40,6 +40,7 @@ final class TrialHandler {
 
     static Outcome note(BatchContext run, NoteSessions note) {
         long age = ClusterClock.ageMillis(run.map());
+        Optional<Rollout> noted = underWay(run, note.rollout());
         for (int i = 0; i < note.clients().size(); i++) {
             String client = note.clients().get(i);
             boolean isNew = Rollouts.reader(run.map(), note.rollout(), client).isEmpty();
@@ -55,14 +56,14 @@ final class TrialHandler {
                             age),
                     note.uses());
             if (isNew) { // a rejecting ack may have overtaken this note
-                underWay(run, note.rollout())
-                        .ifPresent(rollout -> RolloutReports.count(run, rollout, client, note.since()));
+                noted.ifPresent(rollout -> RolloutReports.countIfUnderWay(run, rollout, client, note.since()));
             }
         }
         return new Outcome.Acknowledged();
     }
 
     static Outcome note(BatchContext run, RolloutCommand.NoteInstances note) {
+        Optional<Rollout> noted = underWay(run, note.rollout());
         for (int i = 0; i < note.clients().size(); i++) {
             String client = note.clients().get(i);
             String session = note.sessions().get(i);
@@ -83,8 +84,7 @@ final class TrialHandler {
             }
             // An instance that was only offered the value reports by acks, which may have overtaken this note.
             if (known.isEmpty() && note.status() == TrialStatus.OFFERED) {
-                underWay(run, note.rollout())
-                        .ifPresent(rollout -> RolloutReports.count(run, rollout, client, note.since()));
+                noted.ifPresent(rollout -> RolloutReports.countIfUnderWay(run, rollout, client, note.since()));
             }
         }
         return new Outcome.Acknowledged();
@@ -228,28 +228,26 @@ final class TrialHandler {
         return reader.withSessions(sessions);
     }
 
-    /** Notices outages and crashes. Runs after the clock has advanced, and before any stage ends. */
-    static void tick(BatchContext run, long previousTickMillis, long tickMillis) {
-        for (long id : Rollouts.underWay(run.map())) {
-            // An idle leader ticks rarely, so the time before the roll-out began is no outage.
-            long begunMillis = Rollouts.find(run.map(), id)
-                    .orElseThrow()
-                    .begun()
-                    .getFirst()
-                    .atMillis();
-            long expectedSince =
-                    begunMillis > tickMillis ? previousTickMillis : Math.max(previousTickMillis, begunMillis);
-            if (tickMillis - expectedSince > TrialTiming.OUTAGE_MILLIS) {
-                SystemKeys.putNumber(run.map(), SystemKeys.rolloutOutage(id), ClusterClock.ageMillis(run.map()));
-            }
-            for (Reader reader : Rollouts.restartedReaders(run.map(), id)) {
-                if (reader.said() == Said.REJECTED || !hasReplacedSession(reader)) {
-                    run.map().removeCell(SystemKeys.rolloutRestart(id, reader.name()));
-                } else {
-                    underWay(run, id).ifPresent(rollout -> judgeRestart(run, rollout, reader));
-                }
+    static void noteOutage(BatchContext run, Rollout rollout, long previousTickMillis, long tickMillis) {
+        // An idle leader ticks rarely, so the time before the roll-out began is no outage.
+        long begunMillis = rollout.begun().getFirst().atMillis();
+        long expectedSince = begunMillis > tickMillis ? previousTickMillis : Math.max(previousTickMillis, begunMillis);
+        if (tickMillis - expectedSince > TrialTiming.OUTAGE_MILLIS) {
+            SystemKeys.putNumber(run.map(), SystemKeys.rolloutOutage(rollout.id()), ClusterClock.ageMillis(run.map()));
+        }
+    }
+
+    /** Notices crashes, and must run before the stage ends. Returns how many clients it has looked at. */
+    static int judgeRestarts(BatchContext run, long id) {
+        List<Reader> restarted = Rollouts.restartedReaders(run.map(), id);
+        for (Reader reader : restarted) {
+            if (reader.said() == Said.REJECTED || !hasReplacedSession(reader)) {
+                run.map().removeCell(SystemKeys.rolloutRestart(id, reader.name()));
+            } else {
+                underWay(run, id).ifPresent(rollout -> judgeRestart(run, rollout, reader));
             }
         }
+        return restarted.size();
     }
 
     private static void judgeRestart(BatchContext run, Rollout rollout, Reader reader) {
@@ -268,8 +266,18 @@ final class TrialHandler {
                     .filter(session -> !dead.contains(session))
                     .toList();
             RolloutReports.put(run, rollout, reader.withSessions(others));
-            RolloutHandler.extendStage(
-                    run, rollout, rollout.currentStage().length().toMillis());
+            repeatStage(run, rollout);
+        }
+    }
+
+    /** Thousands of clients can ask for this in one tick, and one revision is enough for all of them. */
+    private static void repeatStage(BatchContext run, Rollout rollout) {
+        long millis = rollout.currentStage().length().toMillis();
+        long left = rollout.state() == Rollout.State.PAUSED
+                ? rollout.due()
+                : rollout.due() - ClusterClock.ageMillis(run.map());
+        if (left != millis || run.formatLevel() < EntryCodec.LEVEL_OF_BOUNDED_WORK) {
+            RolloutHandler.extendStage(run, rollout, millis);
         }
     }
 
@@ -279,6 +287,6 @@ final class TrialHandler {
     }
 
     private static Optional<Rollout> underWay(BatchContext run, long id) {
-        return Rollouts.find(run.map(), id).filter(Rollout::isUnderWay);
+        return Rollouts.findLazily(run.map(), id).filter(Rollout::isUnderWay);
     }
 }

@@ -31,7 +31,7 @@ record LimitHolders(MapView view, long revision) {
             case REPORTS -> ShareAccounts.holdings(view, ShareQueue.Kind.REPORTS, limit.unit());
             case ROLLOUTS ->
                 tally(Rollouts.underWay(view).stream()
-                        .flatMap(id -> Rollouts.find(view, id).stream())
+                        .flatMap(id -> Rollouts.findLazily(view, id).stream())
                         .map(Rollout::author));
             case HOOK_BACKLOG -> HookBacklog.holdings(view, revision);
             case LISTED_ROLLOUTS -> tally(RolloutAuthors.all(view, revision).values().stream());

@@ -309,6 +309,21 @@ public final class Processes {
         return List.copyOf(items);
     }
 
+    /** The keys of all records of a process in {@link Keyspace#RECORD}. Keeps no value, because each can take a megabyte. */
+    public static List<Key> recordKeys(MapView view, String name) {
+        List<Key> keys = new ArrayList<>();
+        view.scan(Keyspace.RECORD, recordsOf(name), Long.MAX_VALUE, false, (key, live) -> keys.add(key));
+        return keys;
+    }
+
+    public static long countRecords(MapView view, String name, long revision) {
+        return view.count(Keyspace.RECORD, recordsOf(name), revision);
+    }
+
+    private static KeyRange recordsOf(String name) {
+        return KeyRange.prefix(Bytes.utf8(name + "/"));
+    }
+
     public static Optional<Live> record(MapView view, String name, Key id) {
         return view.liveAt(Keyspace.RECORD, recordKey(name, id), Long.MAX_VALUE);
     }

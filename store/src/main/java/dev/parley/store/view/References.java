@@ -98,11 +98,11 @@ public final class References {
                 .toList();
     }
 
-    /** The roll-outs under way that one of the users requested. */
+    /** The roll-outs under way that one of the users requested. They must not outlive the view. */
     public static List<Rollout> rolloutsBy(MapView view, long revision, Set<String> users) {
         List<Rollout> found = new ArrayList<>();
         view.scan(Keyspace.CONFIG_ROLLOUT, KeyRange.ALL, revision, false, (key, live) -> {
-            Rollout rollout = Rollout.of(live);
+            Rollout rollout = Rollout.of(view, live);
             if (rollout.isUnderWay() && users.contains(rollout.author())) {
                 found.add(rollout);
             }

@@ -107,7 +107,7 @@ public final class Reviews {
         if (!(review.status() instanceof Review.Status.Applied)) {
             return Optional.empty();
         }
-        return Rollouts.find(view, review.proposal())
+        return Rollouts.findLazily(view, review.proposal())
                 .map(Rollout::state)
                 .or(() -> RolloutPart.END.read(view, review.id()).map(in -> Rollout.State.valueOf(in.text())));
     }

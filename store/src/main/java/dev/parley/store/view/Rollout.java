@@ -1,5 +1,6 @@
 package dev.parley.store.view;
 
+import dev.parley.store.command.ConfigScope;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
@@ -7,6 +8,7 @@ import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.Malformed;
+import dev.parley.store.data.MapView;
 import dev.parley.store.data.Version.Live;
 import dev.parley.store.rollout.PathTrail.Passage;
 import dev.parley.store.rollout.PathTrail.Step;
@@ -98,7 +100,7 @@ public record Rollout(
     }
 
     public Rollout {
-        paths = List.copyOf(paths);
+        paths = RolloutPaths.of(paths);
         begun = List.copyOf(begun);
     }
 
@@ -114,6 +116,21 @@ public record Rollout(
 
     public boolean isUnderWay() {
         return state.isUnderWay();
+    }
+
+    /** Whether one of the paths belongs to the scope. */
+    public boolean touches(ConfigScope scope) {
+        return RolloutPaths.of(paths).touches(scope);
+    }
+
+    /** See {@link RolloutPaths#weight}. */
+    public int weight() {
+        return RolloutPaths.of(paths).weight();
+    }
+
+    Rollout withPaths(List<Key> same) {
+        return new Rollout(
+                id, same, plan, node, author, comment, begun, state, due, reason, changedMillis, revision, clearance);
     }
 
     /** Whether the time of the current stage is over, so that the stage only waits for evidence. */
@@ -193,8 +210,8 @@ public record Rollout(
     }
 
     public Bytes encode() {
-        BinaryWriter out = new BinaryWriter(512).i64(id).i32(paths.size());
-        paths.forEach(out::key);
+        BinaryWriter out = new BinaryWriter(512).i64(id);
+        RolloutPaths.of(paths).writeTo(out);
         plan.writeTo(out);
         out.text(node).text(author).text(comment).i32(begun.size());
         begun.forEach(stage -> out.i64(stage.revision()).i64(stage.atMillis()));
@@ -203,12 +220,20 @@ public record Rollout(
         return out.toBytes();
     }
 
-    /** @throws Malformed when the version is none of {@link Keyspace#CONFIG_ROLLOUT} */
-    public static Rollout of(Live version) {
+    /**
+     * The result reads its {@linkplain RolloutPaths paths} from the view on first use, so it must not outlive the view.
+     *
+     * @throws Malformed when the version is none of {@link Keyspace#CONFIG_ROLLOUT}
+     */
+    public static Rollout of(MapView view, Live version) {
         BinaryReader in = new BinaryReader(version.value());
+        long id = in.i64();
         return new Rollout(
-                in.i64(),
-                in.list(Limits.CHANGES_PER_PROPOSAL_MAX, in::key),
+                id,
+                RolloutPaths.read(
+                        in, () -> view.liveAt(Keyspace.CONFIG_ROLLOUT_PATHS, Rollouts.keyOf(id), version.modRevision())
+                                .orElseThrow()
+                                .value()),
                 RolloutPlan.read(in),
                 in.text(),
                 in.text(),

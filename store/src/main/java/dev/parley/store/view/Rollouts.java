@@ -41,12 +41,31 @@ public final class Rollouts {
     }
 
     public static Optional<Rollout> find(MapView view, long id) {
-        return view.liveAt(Keyspace.CONFIG_ROLLOUT, keyOf(id), Long.MAX_VALUE).map(Rollout::of);
+        return findLazily(view, id).map(Rollouts::loaded);
+    }
+
+    /** As {@link #find}, but reads the paths on first use, so the result must not outlive the view. */
+    public static Optional<Rollout> findLazily(MapView view, long id) {
+        return view.liveAt(Keyspace.CONFIG_ROLLOUT, keyOf(id), Long.MAX_VALUE).map(live -> Rollout.of(view, live));
+    }
+
+    /** The newest state of a roll-out, without reading its paths a second time. */
+    public static Rollout refresh(MapView view, Rollout earlier) {
+        return findLazily(view, earlier.id()).orElseThrow().withPaths(earlier.paths());
+    }
+
+    private static Rollout loaded(Rollout rollout) {
+        return rollout.withPaths(RolloutPaths.of(rollout.paths()).load());
     }
 
     /** Visits them, newest first, until the visitor says false. */
     public static void visit(MapView view, long revision, Predicate<Rollout> visitor) {
-        view.scan(Keyspace.CONFIG_ROLLOUT, KeyRange.ALL, revision, true, (key, live) -> visitor.test(Rollout.of(live)));
+        view.scan(
+                Keyspace.CONFIG_ROLLOUT,
+                KeyRange.ALL,
+                revision,
+                true,
+                (key, live) -> visitor.test(loaded(Rollout.of(view, live))));
     }
 
     /** Ids of those that are running or paused, oldest first. */

@@ -48,7 +48,7 @@ public final class SecretWrites {
     private static boolean hasRolloutSince(MapView view, Set<String> layers, long revision) {
         return !layers.isEmpty()
                 && Rollouts.underWay(view).stream()
-                        .map(id -> Rollouts.find(view, id).orElseThrow())
+                        .map(id -> Rollouts.findLazily(view, id).orElseThrow())
                         .filter(rollout -> rollout.begun().getFirst().revision() > revision)
                         .flatMap(rollout -> rollout.paths().stream())
                         .flatMap(path -> LayerPath.split(path).stream())

@@ -108,7 +108,16 @@ public final class TreeStateMap implements StateMap {
 
     @Override
     public void scan(Keyspace keyspace, KeyRange range, long revision, boolean reverse, Visitor visitor) {
+        if (range.isEmpty()) {
+            return;
+        }
         NavigableMap<Key, NavigableMap<Long, Version>> keys = keyspaces.get(keyspace);
+        if (canBeKey(range.start())) {
+            keys = keys.tailMap(new Key(range.start()), true);
+        }
+        if (range.end().filter(TreeStateMap::canBeKey).isPresent()) {
+            keys = keys.headMap(new Key(range.end().orElseThrow()), false);
+        }
         for (Key key : reverse ? keys.descendingKeySet() : keys.keySet()) {
             Map.Entry<Long, Version> newestSeen = keys.get(key).floorEntry(revision);
             boolean goOn = !range.contains(key)
@@ -138,6 +147,10 @@ public final class TreeStateMap implements StateMap {
                 return;
             }
         }
+    }
+
+    private static boolean canBeKey(Bytes bound) {
+        return bound.size() > 0 && bound.size() <= Key.SIZE_BYTES_MAX;
     }
 
     /** Dense, but for what a restore leaves out. */

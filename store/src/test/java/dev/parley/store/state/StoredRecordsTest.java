@@ -85,7 +85,7 @@ final class StoredRecordsTest {
             view.RememberedAnswers.cellOf view.RememberedAnswers$Answer.encode view.FormerAnswers$Order.writeTo
             view.FormerAnswers$Place.encode view.RestartHistory.add view.Review.encode
             view.Reviews.changeKeyOf view.Reviews.encode view.Reviews.keyOf view.RevisionAges.write view.Rollout.encode view.RolloutPart.write
-            view.Rollouts.keyOf view.Rollouts.putUnderWay view.Rollouts$Reader.encode view.Rollouts$Tally.encode
+            view.RolloutOutline.writeTo view.RolloutPaths.encode view.Rollouts.keyOf view.Rollouts.putUnderWay view.Rollouts$Reader.encode view.Rollouts$Tally.encode
             view.ShareAccounts$Account.encode view.ShareQueue$Link.encode view.Workers.put
             """.split("\\s+"));
 
@@ -257,6 +257,8 @@ final class StoredRecordsTest {
                 arguments.add(map);
             } else if (parameter.getType() == BatchContext.class) {
                 arguments.add(new BatchContext(map, 11, "n1", 12_000, 13_000, new ApplyCache()));
+            } else if (parameter.getType() == BinaryWriter.class) {
+                arguments.add(new BinaryWriter(64));
             } else if (parameter.getType() == Consumer.class) {
                 arguments.add((Consumer<BinaryWriter>) out -> out.u8(1));
             } else {
@@ -272,6 +274,9 @@ final class StoredRecordsTest {
             case Key key -> written.add(hex(key.bytes()));
             case null, default -> {}
         }
+        arguments.stream()
+                .filter(BinaryWriter.class::isInstance)
+                .forEach(out -> written.add(hex(((BinaryWriter) out).toBytes())));
         return written.isEmpty() ? "nothing" : String.join(" ", written);
     }
 

@@ -93,7 +93,7 @@ final class DeletionConsequences {
     private boolean wasPaused(Rollout rollout) {
         return rollout.state() == Rollout.State.RUNNING
                 && view.liveAt(Keyspace.CONFIG_ROLLOUT, Rollouts.keyOf(rollout.id()), after)
-                        .filter(stored -> Rollout.of(stored).state() == Rollout.State.PAUSED)
+                        .filter(stored -> Rollout.of(view, stored).state() == Rollout.State.PAUSED)
                         .isPresent();
     }
 

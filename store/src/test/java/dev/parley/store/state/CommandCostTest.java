@@ -1,0 +1,177 @@
+package dev.parley.store.state;
+
+import static dev.parley.store.state.ConfigProposalFixtures.put;
+import static dev.parley.store.state.ConfigProposalFixtures.release;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.parley.store.command.AccessCommand;
+import dev.parley.store.command.Command;
+import dev.parley.store.command.ConfigCommand;
+import dev.parley.store.command.ConfigScope;
+import dev.parley.store.command.EntryCodec;
+import dev.parley.store.command.HookCommand;
+import dev.parley.store.command.LedgerCommand;
+import dev.parley.store.command.LockCommand;
+import dev.parley.store.command.Outcome;
+import dev.parley.store.command.PlacementCommand;
+import dev.parley.store.command.ProcessCommand;
+import dev.parley.store.command.ProtectedScope;
+import dev.parley.store.command.ProtectionCommand;
+import dev.parley.store.command.ProtectionPolicy;
+import dev.parley.store.command.QuotaCommand;
+import dev.parley.store.command.RolloutCommand;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
+import dev.parley.store.data.Limits;
+import dev.parley.store.data.LockName;
+import dev.parley.store.rollout.Audience;
+import dev.parley.store.rollout.RolloutPlan;
+import dev.parley.store.state.CommandTour.Step;
+import dev.parley.store.state.CostMeter.Amount;
+import dev.parley.store.view.Access;
+import dev.parley.store.view.Leadership;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Counts what each kind of command reads, writes and answers, once alone and once beside the state of many other users. */
+@Tag("slow")
+final class CommandCostTest {
+    private static final Amount ORDINARY_MAX = new Amount(2_500, 256 << 10);
+    private static final Amount BULK_MAX = new Amount(250_000, 48 << 20);
+
+    /** Numbers and Merkle peaks take a few more bytes in a larger state. */
+    private static final Amount SLACK = new Amount(8, 512);
+
+    private static final int OTHERS = 40;
+
+    /**
+     * The lists that a command may walk, by keyspace or family of cells. Each has a {@link CountedLimit} and small entries. Before you add a
+     * command here, look for a way to read only what concerns it.
+     */
+    private static final Map<String, String> WALKS = Map.of();
+
+    private static List<Step> alone;
+    private static List<Step> beside;
+
+    @BeforeAll
+    static void measure() {
+        alone = CommandTour.through(new TeamCluster(EntryCodec.FORMAT_LEVEL, EntryCodec.FORMAT_LEVEL));
+        beside = CommandTour.through(crowdedCluster());
+    }
+
+    @Test
+    void everyKindOfCommandIsMeasured() {
+        Set<Class<?>> missing = RandomRecords.kinds(Command.class).collect(Collectors.toCollection(HashSet::new));
+        alone.forEach(step -> step.kinds().forEach(missing::remove));
+        assertEquals(Set.of(), missing, "add these commands to CommandTour");
+    }
+
+    @Test
+    void everyCommandStaysWithinItsBounds() {
+        List<String> excesses = new ArrayList<>();
+        for (Step step : Stream.concat(alone.stream(), beside.stream()).toList()) {
+            Amount max = step.isBulk() ? BULK_MAX : ORDINARY_MAX;
+            if (CostMeter.total(step.cost().reads).exceeds(max)) {
+                excesses.add(step.name() + " reads " + step.cost().reads);
+            }
+            if (CostMeter.total(step.cost().writes).exceeds(max)) {
+                excesses.add(step.name() + " writes " + step.cost().writes);
+            }
+            if (step.answerBytes() > (step.isBulk() ? Limits.TRANSACTION_ANSWER_BYTES_MAX : ORDINARY_MAX.bytes())) {
+                excesses.add(step.name() + " answers with " + step.answerBytes() + " bytes");
+            }
+            if (step.isBulk())
+                System.out.println("COST " + step.name() + " " + CostMeter.total(step.cost().reads)
+                        + CostMeter.total(step.cost().writes) + step.answerBytes());
+        }
+        assertEquals("", String.join("\n", excesses));
+    }
+
+    @Test
+    void unrelatedStateAddsOnlyTheKnownWalks() {
+        SortedMap<String, SortedSet<String>> grown = new TreeMap<>();
+        for (int i = 0; i < alone.size(); i++) {
+            Step step = beside.get(i);
+            Stream.concat(
+                            grown(alone.get(i).cost().reads, step.cost().reads),
+                            grown(alone.get(i).cost().writes, step.cost().writes))
+                    .forEach(family -> grown.computeIfAbsent(family, missing -> new TreeSet<>())
+                            .add(step.name()));
+        }
+        SortedMap<String, SortedSet<String>> known = new TreeMap<>();
+        WALKS.forEach((family, commands) ->
+                known.put(family, new TreeSet<>(List.of(commands.strip().split("\\s+")))));
+        assertEquals(lines(known), lines(grown));
+    }
+
+    private static Stream<String> grown(Map<String, Amount> before, Map<String, Amount> after) {
+        return after.keySet().stream().filter(family -> after.get(family)
+                .exceeds(before.getOrDefault(family, Amount.NONE).plus(SLACK)));
+    }
+
+    private static String lines(SortedMap<String, SortedSet<String>> commands) {
+        return commands.entrySet().stream()
+                .map(entry -> entry.getKey() + ": " + String.join(" ", entry.getValue()) + "\n")
+                .collect(Collectors.joining());
+    }
+
+    /** Large items take 100 kB each, so that a command which reads a few of them also exceeds its bounds. */
+    private static TeamCluster crowdedCluster() {
+        var cluster = new TeamCluster(EntryCodec.FORMAT_LEVEL, EntryCodec.FORMAT_LEVEL);
+        Bytes large = Bytes.utf8("1".repeat(100_000));
+        var lease = new Command.LeaseChoice.Own(Duration.ofHours(1));
+        var month = new RolloutPlan.Stage(new Audience(50, List.of()), Limits.STAGE_MAX);
+        var plan = new RolloutPlan(List.of(month), RolloutPlan.Threshold.NONE, RolloutPlan.Threshold.NONE);
+        for (int i = 0; i < OTHERS; i++) {
+            String name = "other" + i;
+            var scope = new ProtectedScope.Selection(List.of(ProtectedScope.prefix(name + "/")));
+            String folder = name + "/prod/" + "f".repeat(1_000) + "/";
+            var changes = IntStream.range(0, 100).mapToObj(path -> put(folder + path, "1"));
+            cluster.operate(TeamCluster.role(name));
+            cluster.operate(new AccessCommand.PutUser(name, List.of(Access.ROOT), ""));
+            Function<Command, Outcome> run = command -> cluster.done(name, command);
+            run.apply(new AccessCommand.PutToken(name, name, Bytes.EMPTY, Long.MAX_VALUE));
+            run.apply(StateScript.put(name, large.utf8(), lease));
+            run.apply(new LockCommand.Acquire(
+                    new LockName(LockName.Kind.LOCK, name), name, lease, 1, 1, Bytes.EMPTY, false));
+            run.apply(new LockCommand.PutGuard(name, "guard", Bytes.utf8(name + "/guarded/")));
+            run.apply(new QuotaCommand.PutQuota(Bytes.utf8(name + "/limited/"), 10, 1_000));
+            run.apply(new LedgerCommand.AppendEntry(name, Key.of("k"), large, "", Optional.empty()));
+            run.apply(new ProcessCommand.PutProcess(name, ProcessHandlerTest.specification(1)));
+            run.apply(new HookCommand.PutHook(name, "redistribution_begun", "http://receiver", 0));
+            run.apply(new ConfigCommand.PutSchema(Key.of(name + "/test/"), large, 0));
+            run.apply(release(put(name + "/base/text", large.utf8())));
+            run.apply(TeamCluster.review(name + "/base/reviewed"));
+            var proposal = release(changes.toArray(ConfigCommand.ConfigChange[]::new));
+            long id = ((Outcome.Proposed) run.apply(new RolloutCommand.ProposeRollout(proposal, plan))).proposal();
+            run.apply(new RolloutCommand.NoteReaders(id, cluster.script.revision(), List.of(name)));
+            run.apply(new ConfigCommand.ReportConfig(name, ConfigScope.prefix(Bytes.utf8(name)), 1, true, ""));
+            run.apply(
+                    new ProtectionCommand.Protect(scope, new ProtectionPolicy(1, List.of(), List.of(), Duration.ZERO)));
+            run.apply(new ProtectionCommand.Freeze(scope, ""));
+            cluster.script.run(TeamCluster.once(name, "once", StateScript.put(name + "/once", "x")));
+        }
+        long epoch = Leadership.in(cluster.script.map).orElseThrow().epoch();
+        // The first events end up in the backlogs of the hooks.
+        for (int i = 0; i < 100 + Limits.CLUSTER_EVENTS_MAX; i++) {
+            cluster.operate(new PlacementCommand.NoteRedistribution(epoch, i < 100, 1));
+        }
+        return cluster;
+    }
+}
