@@ -98,6 +98,10 @@ import java.util.HexFormat;
  *   tokens-counted              those counts include all tokens; no content
  *   leases-counted              those counts include all leases; no content
  *   login/ id                   8 when a renewed login expires, see {@link dev.parley.store.view.Logins}
+ *   tokens-indexed              the next two families include all tokens; no content
+ *   token-of/ user 0 id         the id of a token of the user
+ *   token-expiry/ millis id     the id of a token that expires then
+ *   leases-retired/ user        8 the revision that last deleted a user who has left leases, see {@link dev.parley.store.view.Ownership}
  *   lease-owner/ id             the user who made the lease
  *   owner/ kind name            the user who registered a process, or made a hook, a schema, a guard, a quota, a user, a role or an issuer
  *   owner/placement/ token      the user of an instance that an update has outdated; empty if it has none
@@ -144,6 +148,10 @@ public final class SystemKeys {
     public static final Bytes ACCESS = Bytes.utf8("access");
     public static final Bytes TOKEN_SWEEP = Bytes.utf8("token-sweep");
     public static final Bytes TOKENS_COUNTED = Bytes.utf8("tokens-counted");
+    public static final Bytes TOKENS_INDEXED = Bytes.utf8("tokens-indexed");
+    public static final Bytes TOKENS_BY_EXPIRY = Bytes.utf8("token-expiry/");
+    private static final Bytes TOKENS_OF_USERS = Bytes.utf8("token-of/");
+    private static final Bytes LEASES_RETIRED = Bytes.utf8("leases-retired/");
     public static final Bytes LEASES_COUNTED = Bytes.utf8("leases-counted");
     public static final Bytes LOGINS = Bytes.utf8("login/");
     public static final Bytes HOOK_COUNT = Bytes.utf8("hooks");
@@ -256,6 +264,18 @@ public final class SystemKeys {
 
     public static Bytes held(String kind, String user) {
         return named(HELD, kind + "/" + user);
+    }
+
+    public static Bytes tokenOfUser(String user, String id) {
+        return named(TOKENS_OF_USERS, user + "\0" + id);
+    }
+
+    public static Bytes tokenByExpiry(long millis, String id) {
+        return named(numbered(TOKENS_BY_EXPIRY, millis), id);
+    }
+
+    public static Bytes leasesRetired(String user) {
+        return named(LEASES_RETIRED, user);
     }
 
     public static Bytes shareAccount(String kind, String holder) {

@@ -67,8 +67,12 @@ final class AccessChanges {
         }
         if (family == Family.TOKEN) {
             TokenLimits.transfer(run, name, Access.userOfToken(content));
+            TokenIndex.remove(run, name);
         }
         run.put(Keyspace.ACCESS, family.keyOf(name), "", content);
+        if (family == Family.TOKEN) {
+            TokenIndex.add(run, name);
+        }
         changes.add(new Change(Keyspace.ACCESS, family.keyOf(name)));
     }
 
@@ -83,6 +87,7 @@ final class AccessChanges {
     void delete(Family family, String name) {
         if (family == Family.TOKEN) {
             TokenLimits.transfer(run, name, "");
+            TokenIndex.remove(run, name);
         } else {
             run.removeFromShare(family.limit(), Key.of(name));
         }
@@ -104,17 +109,16 @@ final class AccessChanges {
     /** Commits the changes together with their entry in the audit ledger. */
     void commit(Submission submission) {
         if (!deletedUsers.isEmpty()) {
-            Access.tokenIds(
-                            run.unkept(),
-                            run.revision(),
-                            token -> deletedUsers.contains(token.user()),
-                            Integer.MAX_VALUE)
-                    .forEach(id -> delete(Family.TOKEN, id));
+            TokenIndex.ofUsers(run, deletedUsers).forEach(id -> delete(Family.TOKEN, id));
         }
         AccessLedger.append(run, submission).ifPresent(changes::add);
         commitUnaudited(submission.author());
         if (!deletedUsers.isEmpty() && Ownership.isByIdentity(run.map())) {
-            Ownership.retire(run.map(), run.unkept(), deletedUsers::contains);
+            if (LeaseCounts.retiresWithoutRewrite(run)) {
+                Ownership.retireWithoutLeases(run.map(), run.unkept(), deletedUsers::contains);
+            } else {
+                Ownership.retire(run.map(), run.unkept(), deletedUsers::contains);
+            }
             UserRetirement.afterDeletion(run, submission.author(), deletedUsers);
         }
     }

@@ -21,6 +21,7 @@ import dev.parley.store.view.References;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Decides who may do what, and changes who may. */
@@ -238,8 +239,7 @@ final class AccessHandler {
         if (Access.user(run.map(), delete.user(), run.revision()).isEmpty()) {
             return new Outcome.AccessUnknown(Family.USER.text(), delete.user());
         }
-        List<String> ids = new ArrayList<>(Access.tokenIds(
-                run.unkept(), run.revision(), token -> token.user().equals(delete.user()), Integer.MAX_VALUE));
+        List<String> ids = new ArrayList<>(TokenIndex.ofUsers(run, Set.of(delete.user())));
         // A mistyped exception must not cost the token that was meant to survive.
         if (!delete.except().isEmpty() && !ids.remove(delete.except())) {
             return new Outcome.AccessRefused("The user " + delete.user() + " has no token " + delete.except() + ".");

@@ -19,6 +19,19 @@ final class LeaseCounts {
         if (run.formatLevel() >= EntryCodec.LEVEL_OF_SHARES) {
             Holdings.LEASES.add(run.map(), Ownership.retired(user), held);
         }
+        if (held > 0 && retiresWithoutRewrite(run)) {
+            Ownership.retireLeases(run.map(), user, run.nextRevision());
+        }
+    }
+
+    /** Whether the counts tell who has leases, so that the deletion of a user need not visit the leases. */
+    static boolean retiresWithoutRewrite(BatchContext run) {
+        return run.formatLevel() >= EntryCodec.LEVEL_OF_BOUNDED_WORK
+                && run.map().cell(SystemKeys.LEASES_COUNTED).isPresent();
+    }
+
+    static boolean mayHaveLeases(BatchContext run, String user) {
+        return !retiresWithoutRewrite(run) || Holdings.LEASES.ofName(run.map(), user) > 0;
     }
 
     /** Counts all leases once, because the former levels have left out the oldest ones and those of deleted users. */

@@ -4,7 +4,6 @@ import dev.parley.store.command.EntryCodec;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.SystemKeys;
-import dev.parley.store.view.Access;
 import dev.parley.store.view.Access.Family;
 import dev.parley.store.view.ClusterClock;
 import java.time.Duration;
@@ -37,8 +36,7 @@ final class TokenSweep {
             if (ageMillis - previousAgeMillis < INTERVAL.toMillis()) {
                 return;
             }
-            List<String> expired =
-                    Access.tokenIds(run.unkept(), run.revision(), token -> token.isOver(cutoffMillis), DELETIONS_MAX);
+            List<String> expired = TokenIndex.expired(run, cutoffMillis, DELETIONS_MAX);
             if (!expired.isEmpty()) {
                 expired.forEach(id -> changes.delete(Family.TOKEN, id));
                 changes.commitUnaudited("");

@@ -50,7 +50,8 @@ final class UserRetirement {
         if (run.formatLevel() >= EntryCodec.LEVEL_OF_PLANS) {
             new UserRetirement(run, author, users).retire();
         }
-        if (run.formatLevel() >= EntryCodec.LEVEL_OF_WORKERS) {
+        if (run.formatLevel() >= EntryCodec.LEVEL_OF_WORKERS
+                && users.stream().anyMatch(user -> LeaseCounts.mayHaveLeases(run, user))) {
             LockHandler.removeWaiters(run, author, lease -> Access.ownerOfLease(run.unkept(), lease)
                     .map(Ownership::nameOf)
                     .filter(users::contains)

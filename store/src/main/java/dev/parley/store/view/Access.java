@@ -249,7 +249,7 @@ public final class Access {
 
     /** The user who made a lease, while rights are observed or enforced; empty when nobody has said who it was. */
     public static Optional<String> ownerOfLease(MapView view, long lease) {
-        return view.cell(SystemKeys.leaseOwner(lease)).map(Bytes::utf8);
+        return view.cell(SystemKeys.leaseOwner(lease)).map(stored -> Ownership.ofLease(view, lease, stored.utf8()));
     }
 
     public static boolean ownsLease(MapView view, String user, long lease) {

@@ -98,13 +98,14 @@ public final class Leases {
 
     /** As {@link #visitAfter}, for the leases of some owners. */
     public static void visitOwned(MapView view, long after, Predicate<String> isOwner, Predicate<Lease> visitor) {
-        view.cellsAfter(
-                SystemKeys.LEASE_OWNERS,
-                SystemKeys.leaseOwner(after),
-                (name, owner) -> !isOwner.test(owner.utf8())
-                        || find(view, SystemKeys.numberOf(SystemKeys.LEASE_OWNERS, name))
-                                .map(visitor::test)
-                                .orElse(true));
+        view.cellsAfter(SystemKeys.LEASE_OWNERS, SystemKeys.leaseOwner(after), (name, stored) -> {
+            long id = SystemKeys.numberOf(SystemKeys.LEASE_OWNERS, name);
+            String owner = stored.utf8();
+            // Most leases belong to others, and need no further lookup.
+            boolean isWanted = (isOwner.test(owner) || isOwner.test(Ownership.retired(owner)))
+                    && isOwner.test(Ownership.ofLease(view, id, owner));
+            return !isWanted || find(view, id).map(visitor::test).orElse(true);
+        });
     }
 
     /** The keys that die with it, in their order; at most {@link Limits#KEYS_PER_LEASE_MAX}. */
@@ -151,12 +152,14 @@ public final class Leases {
 
     /** Its keys must have been taken off before. */
     public static void end(StateMap map, long id, long revision) {
-        map.put(Keyspace.LEASE, keyOf(id), new Version.Tombstone(revision));
-        map.removeCell(SystemKeys.lease(id));
+
         Access.ownerOfLease(map, id).ifPresent(owner -> {
             map.removeCell(SystemKeys.leaseOwner(id));
             Holdings.LEASES.add(map, owner, -1);
+            Ownership.leaseEnded(map, owner);
         });
+        map.put(Keyspace.LEASE, keyOf(id), new Version.Tombstone(revision));
+        map.removeCell(SystemKeys.lease(id));
         SystemKeys.putNumber(map, SystemKeys.LEASE_COUNT, count(map) - 1);
     }
 

@@ -79,13 +79,48 @@ public final class Ownership {
     }
 
     /**
-     * Visits every owned lease, process and hook, which is affordable because users are rarely deleted.
+     * Visits every owned lease, process and hook.
      *
      * @param uncached the same state as {@code map}, read without keeping it in memory
      */
     public static void retire(StateMap map, MapView uncached, Predicate<String> isDeleted) {
+        rewrite(map, uncached, List.of(SystemKeys.LEASE_OWNERS, SystemKeys.OWNERS), isDeleted);
+    }
+
+    /** As {@link #retire}, for a caller that uses {@link #retireLeases}. */
+    public static void retireWithoutLeases(StateMap map, MapView uncached, Predicate<String> isDeleted) {
+        rewrite(map, uncached, List.of(SystemKeys.OWNERS), isDeleted);
+    }
+
+    /** A user can have a million leases, so they keep the name, and count as retired if they are older than the deletion. */
+    public static void retireLeases(StateMap map, String user, long deletionRevision) {
+        SystemKeys.putNumber(map, SystemKeys.leasesRetired(user), deletionRevision);
+    }
+
+    /** The owner of a live lease, given the name that is stored with it. */
+    static String ofLease(MapView view, long lease, String stored) {
+        if (!UserName.isValid(stored)) {
+            return stored;
+        }
+        long deletion = SystemKeys.number(view, SystemKeys.leasesRetired(stored), 0);
+        boolean isRetired = deletion > 0
+                && view.liveAt(Keyspace.LEASE, Leases.keyOf(lease), Long.MAX_VALUE)
+                        .filter(live -> live.createRevision() < deletion)
+                        .isPresent();
+        return isRetired ? retired(stored) : stored;
+    }
+
+    /** Forgets the deletion of a user once the last of its leases has ended. */
+    static void leaseEnded(StateMap map, String owner) {
+        if (owner.endsWith(RETIRED) && Holdings.LEASES.of(map, owner) == 0) {
+            Bytes cell = SystemKeys.leasesRetired(nameOf(owner));
+            map.cell(cell).ifPresent(deletion -> map.removeCell(cell));
+        }
+    }
+
+    private static void rewrite(StateMap map, MapView uncached, List<Bytes> families, Predicate<String> isDeleted) {
         Map<Bytes, Bytes> retired = new LinkedHashMap<>();
-        for (Bytes prefix : List.of(SystemKeys.LEASE_OWNERS, SystemKeys.OWNERS)) {
+        for (Bytes prefix : families) {
             uncached.cells(prefix, (cell, owner) -> {
                 if (isDeleted.test(owner.utf8())) {
                     retired.put(cell, Bytes.utf8(retired(owner.utf8())));
