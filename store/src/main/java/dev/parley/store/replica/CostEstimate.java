@@ -7,6 +7,7 @@ import dev.parley.store.command.EtcdTransaction.Request;
 import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.LeaseCommand;
 import dev.parley.store.command.OutcomeSize;
+import dev.parley.store.command.QuotaCommand;
 import dev.parley.store.command.RangeRead;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
@@ -54,7 +55,7 @@ final class CostEstimate {
 
     /** @param revision the state's newest */
     static Cost of(Command command, MapView state, long revision) {
-        return switch (command) {
+        return switch (command.unconditional()) {
             case Command.Put put -> Cost.NONE;
             case Command.Transaction transaction ->
                 new CostEstimate(state, revision).add(transaction).cost();
@@ -66,6 +67,10 @@ final class CostEstimate {
             case Command.Restore restore -> new Cost(ALL, 0);
             case LeaseCommand.RevokeLease revoke -> ofEnding(revoke.lease(), state);
             case LeaderCommand.ExpireLease expire -> ofEnding(expire.lease(), state);
+            case QuotaCommand.PutQuota quota ->
+                new CostEstimate(state, revision)
+                        .count(KeyRange.prefix(quota.prefix()))
+                        .cost();
             default -> Cost.NONE;
         };
     }
@@ -133,6 +138,11 @@ final class CostEstimate {
             return 0;
         }
         return read.limit() == 0 ? ALL : read.limit();
+    }
+
+    private CostEstimate count(KeyRange range) {
+        read(range, Limits.KEYS_COUNTED_MAX, 0);
+        return this;
     }
 
     private CostEstimate delete(KeyRange range) {
