@@ -66,7 +66,6 @@ final class CommandCostTest {
             " CastVote Propose ProposeChecked ProposeIfUnchanged ProposeRollback ProposeRollout ";
     private static final String REVIEW = " ApproveReview OpenReview OpenReviewOfEffect ";
     private static final String ADD_OR_DELETE_USERS = " DeleteIssuer DeleteUser PutBoundUser PutUser SignIn ";
-    private static final String CHANGE_HOOKS = " DeleteHook PutFilteredHook PutHookWithOptions ";
 
     /**
      * The lists that a command may walk, by keyspace or family of cells. Their entries are small, and all but the locks have a
@@ -82,10 +81,9 @@ final class CommandCostTest {
             Map.entry("CONFIG_ROLLOUT", "DeleteIssuer DeleteUser Freeze Protect ReportConfig Tick"),
             Map.entry("CONFIG_SCHEMA", REVIEW + "PutSchema"),
             Map.entry("GUARD", "DeleteGuard PutGuard"),
-            Map.entry("HOOK", ADD_EVENTS + PROPOSE + CHANGE_HOOKS + "HookNotified RecordHookResult"),
+            Map.entry("HOOK", ADD_EVENTS + PROPOSE),
             Map.entry("age", "Tick"),
-            Map.entry("hook-backlog", ADD_EVENTS + CHANGE_HOOKS + "HookNotified RecordHookResult"),
-            Map.entry("hook-told", ADD_EVENTS + CHANGE_HOOKS + "HookNotified RecordHookResult"),
+            Map.entry("hook-told", ADD_EVENTS),
             Map.entry("lock", "DeleteUser"),
             Map.entry("owner", "DeleteIssuer DeleteUser"),
             // The first two follow the opening of a writer, which empties the cache of quotas.
