@@ -152,7 +152,6 @@ public final class Leases {
 
     /** Its keys must have been taken off before. */
     public static void end(StateMap map, long id, long revision) {
-
         Access.ownerOfLease(map, id).ifPresent(owner -> {
             map.removeCell(SystemKeys.leaseOwner(id));
             Holdings.LEASES.add(map, owner, -1);

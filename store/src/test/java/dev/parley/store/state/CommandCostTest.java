@@ -41,7 +41,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -173,26 +172,29 @@ final class CommandCostTest {
             var changes = IntStream.range(0, 100).mapToObj(path -> put(folder + path, "1"));
             cluster.operate(TeamCluster.role(name));
             cluster.operate(new AccessCommand.PutUser(name, List.of(Access.ROOT), ""));
-            Function<Command, Outcome> run = command -> cluster.done(name, command);
-            run.apply(new AccessCommand.PutToken(name, name, Bytes.EMPTY, Long.MAX_VALUE));
-            run.apply(StateScript.put(name, large.utf8(), lease));
-            run.apply(new LockCommand.Acquire(
-                    new LockName(LockName.Kind.LOCK, name), name, lease, 1, 1, Bytes.EMPTY, false));
-            run.apply(new LockCommand.PutGuard(name, "guard", Bytes.utf8(name + "/guarded/")));
-            run.apply(new QuotaCommand.PutQuota(Bytes.utf8(name + "/limited/"), 10, 1_000));
-            run.apply(new LedgerCommand.AppendEntry(name, Key.of("k"), large, "", Optional.empty()));
-            run.apply(new ProcessCommand.PutProcess(name, ProcessHandlerTest.specification(1)));
-            run.apply(new HookCommand.PutHook(name, "redistribution_begun", "http://receiver", 0));
-            run.apply(new ConfigCommand.PutSchema(Key.of(name + "/test/"), large, 0));
-            run.apply(release(put(name + "/base/text", large.utf8())));
-            run.apply(TeamCluster.review(name + "/base/reviewed"));
+            cluster.done(name, new AccessCommand.PutToken(name, name, Bytes.EMPTY, Long.MAX_VALUE));
+            cluster.done(name, StateScript.put(name, large.utf8(), lease));
+            cluster.done(
+                    name,
+                    new LockCommand.Acquire(
+                            new LockName(LockName.Kind.LOCK, name), name, lease, 1, 1, Bytes.EMPTY, false));
+            cluster.done(name, new LockCommand.PutGuard(name, "guard", Bytes.utf8(name + "/guarded/")));
+            cluster.done(name, new QuotaCommand.PutQuota(Bytes.utf8(name + "/limited/"), 10, 1_000));
+            cluster.done(name, new LedgerCommand.AppendEntry(name, Key.of("k"), large, "", Optional.empty()));
+            cluster.done(name, new ProcessCommand.PutProcess(name, ProcessHandlerTest.specification(1)));
+            cluster.done(name, new HookCommand.PutHook(name, "redistribution_begun", "http://receiver", 0));
+            cluster.done(name, new ConfigCommand.PutSchema(Key.of(name + "/test/"), large, 0));
+            cluster.done(name, release(put(name + "/base/text", large.utf8())));
+            cluster.done(name, TeamCluster.review(name + "/base/reviewed"));
             var proposal = release(changes.toArray(ConfigCommand.ConfigChange[]::new));
-            long id = ((Outcome.Proposed) run.apply(new RolloutCommand.ProposeRollout(proposal, plan))).proposal();
-            run.apply(new RolloutCommand.NoteReaders(id, cluster.script.revision(), List.of(name)));
-            run.apply(new ConfigCommand.ReportConfig(name, ConfigScope.prefix(Bytes.utf8(name)), 1, true, ""));
-            run.apply(
+            long id = ((Outcome.Proposed) cluster.done(name, new RolloutCommand.ProposeRollout(proposal, plan)))
+                    .proposal();
+            cluster.done(name, new RolloutCommand.NoteReaders(id, cluster.script.revision(), List.of(name)));
+            cluster.done(name, new ConfigCommand.ReportConfig(name, ConfigScope.prefix(Bytes.utf8(name)), 1, true, ""));
+            cluster.done(
+                    name,
                     new ProtectionCommand.Protect(scope, new ProtectionPolicy(1, List.of(), List.of(), Duration.ZERO)));
-            run.apply(new ProtectionCommand.Freeze(scope, ""));
+            cluster.done(name, new ProtectionCommand.Freeze(scope, ""));
             cluster.script.run(TeamCluster.once(name, "once", StateScript.put(name + "/once", "x")));
         }
         long epoch = Leadership.in(cluster.script.map).orElseThrow().epoch();
