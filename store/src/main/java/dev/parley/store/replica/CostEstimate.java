@@ -28,8 +28,8 @@ final class CostEstimate {
 
     private static final long SAMPLE_BYTES = 1 << 20;
 
-    /** A key that is only compared is not sampled, because that would double the reads of most transactions. */
-    private static final int COMPARED_KEY_WORK = 8;
+    /** A key that is only compared is never sampled, because that would double the reads of most transactions. */
+    private static final int UNSAMPLED_KEY_WORK = 8;
 
     private static final long ALL = Limits.KEYS_PER_COMMAND_MAX;
 
@@ -43,32 +43,37 @@ final class CostEstimate {
 
     private final MapView state;
     private final long revision;
+    private final KeySampling sampling;
+    private boolean hasReadKey;
     private long work;
     private long answerBytes;
     private long sampledKeys;
     private long sampledBytes;
 
-    private CostEstimate(MapView state, long revision) {
+    private CostEstimate(MapView state, long revision, KeySampling sampling) {
         this.state = state;
         this.revision = revision;
+        this.sampling = sampling;
     }
 
     /** @param revision the state's newest */
-    static Cost of(Command command, MapView state, long revision) {
+    static Cost of(Command command, MapView state, long revision, KeySampling sampling) {
         return switch (command.unconditional()) {
             case Command.Put put -> Cost.NONE;
             case Command.Transaction transaction ->
-                new CostEstimate(state, revision).add(transaction).cost();
+                new CostEstimate(state, revision, sampling).add(transaction).cost();
             case EtcdTransaction transaction ->
-                new CostEstimate(state, revision).add(transaction).cost();
+                new CostEstimate(state, revision, sampling).add(transaction).cost();
             case Command.DeleteRange delete ->
-                new CostEstimate(state, revision).delete(delete.range()).cost();
+                new CostEstimate(state, revision, sampling)
+                        .delete(delete.range())
+                        .cost();
             // What a restore brings back is in the history, so the present state says nothing about it.
             case Command.Restore restore -> new Cost(ALL, 0);
             case LeaseCommand.RevokeLease revoke -> ofEnding(revoke.lease(), state);
             case LeaderCommand.ExpireLease expire -> ofEnding(expire.lease(), state);
             case QuotaCommand.PutQuota quota ->
-                new CostEstimate(state, revision)
+                new CostEstimate(state, revision, sampling)
                         .count(KeyRange.prefix(quota.prefix()))
                         .cost();
             default -> Cost.NONE;
@@ -88,7 +93,7 @@ final class CostEstimate {
     }
 
     private CostEstimate add(Command.Transaction transaction) {
-        work += (long) COMPARED_KEY_WORK * transaction.comparisons().size();
+        work += (long) UNSAMPLED_KEY_WORK * transaction.comparisons().size();
         addOperations(transaction.success());
         addOperations(transaction.failure());
         return this;
@@ -108,7 +113,7 @@ final class CostEstimate {
     private CostEstimate add(EtcdTransaction transaction) {
         for (EtcdTransaction.Compare comparison : transaction.comparisons()) {
             if (comparison.range().onlyKey().isPresent()) {
-                work += COMPARED_KEY_WORK;
+                work += UNSAMPLED_KEY_WORK;
             } else {
                 read(comparison.range(), ALL, 0);
             }
@@ -156,12 +161,21 @@ final class CostEstimate {
         if (range.isEmpty()) {
             return;
         }
+        if (!hasReadKey && range.onlyKey().isPresent()) {
+            hasReadKey = true;
+            if (!sampling.isDue()) {
+                work += UNSAMPLED_KEY_WORK;
+                return;
+            }
+        }
         long keysBefore = sampledKeys;
         long bytesBefore = sampledBytes;
         if (!isSampleFull()) {
             state.scan(Keyspace.KV, range, revision, false, (key, live) -> {
+                long bytes = OutcomeSize.of(key, live);
+                sampling.found(bytes);
                 sampledKeys++;
-                sampledBytes += OutcomeSize.of(key, live);
+                sampledBytes += bytes;
                 return sampledKeys - keysBefore < keysMax && !isSampleFull();
             });
         }

@@ -32,6 +32,7 @@ final class ProposeQueue {
     private final FairQueue urgent;
     private final FairQueue ordinary;
     private final CostlyCommands costly;
+    private final KeySampling sampling = new KeySampling();
     private final int entryBytesMax;
     private final StateStore store;
     private final LeaseAdmission leases = new LeaseAdmission(LeaseAdmission.FITTING);
@@ -108,7 +109,7 @@ final class ProposeQueue {
             return Optional.of(Refusal.UPGRADE_UNFINISHED);
         }
         proposal.estimated(CostEstimate.of(
-                proposal.submission().command(), store.map(), store.position().revision()));
+                proposal.submission().command(), store.map(), store.position().revision(), sampling));
         if (!CostlyCommands.isCostly(proposal.cost())) {
             return enqueue(proposal);
         }

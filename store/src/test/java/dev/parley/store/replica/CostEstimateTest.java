@@ -13,7 +13,7 @@ final class CostEstimateTest {
 
     private boolean isCostly(Command command) {
         return CostlyCommands.isCostly(
-                CostEstimate.of(command, node.core.state(), node.core.status().revision()));
+                CostEstimate.of(command, node.core.state(), node.core.status().revision(), new KeySampling()));
     }
 
     @Test

@@ -93,7 +93,7 @@ final class CostlyCommandsTest {
 
     private boolean isCostly(Command command) {
         return CostlyCommands.isCostly(
-                CostEstimate.of(command, node.core.state(), node.core.status().revision()));
+                CostEstimate.of(command, node.core.state(), node.core.status().revision(), new KeySampling()));
     }
 
     @Test
@@ -175,6 +175,24 @@ final class CostlyCommandsTest {
 
         assertEquals(new Result.NotApplied(Refusal.TIMED_OUT), waiting.get());
         assertEquals(Optional.empty(), node.value("joined"));
+    }
+
+    @Test
+    void aBurstOfLargeValuesAfterManySmallOnesIsNoticedWithinAFewCommands() {
+        load("large", 1, 500_000, new LeaseChoice.None());
+        for (int i = 0; i < KeySampling.AFTER_LARGE; i++) {
+            submit(joinAndRead(new Operation.Get(Key.of("joined"))));
+        }
+        node.run(Duration.ofSeconds(1));
+        Command large = joinAndRead(new Operation.Get(Key.of("large0")));
+        memory.limit = 0;
+
+        List<Promise<Result>> burst =
+                Stream.generate(() -> submit(large)).limit(100).toList();
+        node.run(Duration.ofSeconds(1));
+
+        assertEquals(
+                KeySampling.EVERY - 1, burst.stream().filter(Promise::isKept).count());
     }
 
     @Test
