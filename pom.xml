@@ -22,13 +22,13 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <!-- The same sources give the same bytes in the jars. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <!-- Runs the build's own Java programs. The plugin finds this name in the toolchain, unless the profile java-of-maven replaces it. -->
-    <build.java>java</build.java>
+    <!-- Runs the build's own Java programs. -->
+    <build.java>${java.home}/bin/java</build.java>
 
     <archunit.version>1.5.1</archunit.version>
     <axe.version>4.6.3</axe.version>
@@ -88,8 +88,8 @@
     -->
     <test.jvm.arguments.more>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.arguments.more>
     <!--
-      MapDB unmaps files through sun.misc.Unsafe and Jetty and ZooKeeper load native code; JDK 24 and later warn about
-      both on every start. The first flag lets a JDK that does not know the others yet (21 to 23) ignore them.
+      MapDB unmaps files through sun.misc.Unsafe, and Jetty and ZooKeeper load native code. The JVM would warn about both on every start.
+      The first flag is for macOS, whose JVM does not know the option for huge pages.
     -->
     <test.jvm.arguments>-XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:MetaspaceSize=192m -Xmx1g -Djava.net.preferIPv4Stack=true -Duser.timezone=UTC</test.jvm.arguments>
   </properties>
@@ -484,7 +484,7 @@
               <test.classes>${project.build.testOutputDirectory}</test.classes>
               <test.tags.not.run>${test.excluded.tags}</test.tags.not.run>
               <test.exhaustive>${test.exhaustive}</test.exhaustive>
-              <!-- Without this, each response of a mock on JDK 21 waits 40 ms for TCP's delayed acknowledgement. -->
+              <!-- Without this, a mock's streamed response can wait 40 ms for TCP's delayed acknowledgement. -->
               <sun.net.httpserver.nodelay>true</sun.net.httpserver.nodelay>
             </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
@@ -546,7 +546,6 @@
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>5.1.14</version>
         </plugin>
-        <!-- The formatter parses with the JDK that Maven runs on, which must be 21 or later. ./mvnw picks the newest that it finds. -->
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
@@ -586,8 +585,8 @@
                   <message>Parley needs Maven 3.10 or newer. Run ./mvnw, which downloads that version.</message>
                 </requireMavenVersion>
                 <requireJavaVersion>
-                  <version>[17,)</version>
-                  <message>Maven itself needs Java 17 or newer; the code is compiled with the newest JDK of 21 or later on this machine.</message>
+                  <version>[25,)</version>
+                  <message>Parley needs JDK 25 or newer. Install one, and run ./mvnw, which finds it.</message>
                 </requireJavaVersion>
                 <requirePluginVersions/>
                 <bannedDependencies>
@@ -603,38 +602,13 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Maven may run on an older JDK; this finds a JDK of 21 or newer that is installed beside it. -->
-      <plugin>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[21,)</version>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 
   <profiles>
-    <!-- A Maven that runs on a JDK that is new enough selects no toolchain. -->
+    <!-- CI compiles with JDK 25. A newer compiler has new warnings, which must not keep a user from building Parley. -->
     <profile>
-      <id>java-of-maven</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <properties>
-        <build.java>${java.home}/bin/java</build.java>
-      </properties>
-    </profile>
-    <!-- CI compiles with these JDKs. A newer compiler has new warnings, which must not keep a user from building Parley. -->
-    <profile>
-      <id>tested-compilers</id>
+      <id>tested-compiler</id>
       <activation>
         <jdk>(,26)</jdk>
       </activation>
@@ -818,23 +792,9 @@
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
                 <compilerArgs combine.children="append">
-                  <!-- The compiler normally runs inside Maven, with the options of .mvn/jvm.config. The -J options are for a toolchain's compiler. -->
-                  <arg>-J-XX:TieredStopAtLevel=1</arg>
-                  <arg>-J-XX:+UseSerialGC</arg>
-                  <arg>-J-Xms512m</arg>
+                  <!-- The compiler runs inside Maven, so .mvn/jvm.config has the exports that Error Prone needs. -->
                   <arg>-XDcompilePolicy=simple</arg>
-                  <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>

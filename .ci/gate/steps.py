@@ -8,6 +8,8 @@ ALWAYS, IN_SHIFTS, WITH_ALL, ON_DEMAND = When.ALWAYS, When.IN_SHIFTS, When.WITH_
 SHORT_LIVED = "export PARLEY_JAVA_OPTIONS='-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining';"
 # Trials use the images' program, because a new jar's launcher would train the JVM in the background, on both cores.
 PROGRAM = "PARLEY=target/program/parley"
+# For a step that needs the checkout's own launcher, which then believes that it has already tried the training.
+NO_TRAINING = "touch http/target/parley-25.aot.tried &&"
 LIBRARIES = f"{SHORT_LIVED} {PROGRAM} .ci/trials/libraries/try"
 IMAGES_LOCK = "flock -o target/ci/images.lock"
 BASE_IMAGE = f"{IMAGES_LOCK} sh -c 'docker/engine && docker/base-image'"
@@ -19,7 +21,7 @@ NO_SKIPS = "2>&1 | awk '{ print; fflush() } /^Skipping / { skipped = 1 } END { e
 PROCEDURES = f'{SHORT_LIVED} ./parley soak --only procedures --upgrade-from "$(.ci/build-release c8ef7c8a)"'
 LARGE_EFFECTS = "./parley soak --only large-effects"
 
-# The trial laptop includes ./mvnw verify on JDK 21, so it takes the place of the step tests.
+# The trial laptop includes ./mvnw verify, so it takes the place of the step tests.
 SHIFTS = {
     1: ("tests", "testcontainers", "crowd"),
     2: ("tests", "browser", "chart"),
@@ -123,10 +125,10 @@ def table(repetitions: bool) -> list[Step]:
         # Its 500 clients and three nodes fill both cores.
         Step("large-effects", ALWAYS, "alone", "a", 60 if repetitions else 10, large_effects, needs=("jars", "released-jar")),
 
-        # The tour's nodes have the default timeouts. On JDK 21, the checkout's launcher does not train the JVM in the background.
-        Step("first-hour", ALWAYS, "alone", "a", 15, "PARLEY_JAVA_HOME=$(.ci/jdk-21) .ci/trials/first-hour/try", needs=("jars",)),
-        # This trial limits the delay of probes and jobs. It needs the checkout's launcher, because the images' program has its own JDK.
-        Step("crowd", IN_SHIFTS, "alone", "a", 10, ".ci/trials/crowd/try", needs=("jars",)),
+        # The tour's nodes have the default timeouts.
+        Step("first-hour", ALWAYS, "alone", "a", 15, f"{NO_TRAINING} .ci/trials/first-hour/try", needs=("jars",)),
+        # This trial limits the delay of probes and jobs.
+        Step("crowd", IN_SHIFTS, "alone", "a", 10, f"{PROGRAM} .ci/trials/crowd/try", needs=("program",)),
         # These twenty programs would starve the suite too.
         Step("apps", IN_SHIFTS, "alone", "a", 30, f"{SHORT_LIVED} {PROGRAM} .ci/trials/apps/try{' --all' if repetitions else ''}",
              needs=("program",)),

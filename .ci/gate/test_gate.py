@@ -40,7 +40,7 @@ class SelectionTest(unittest.TestCase):
         for shift in SHIFTS.values():
             self.assertIn("library-checks", choose(STEPS, shift))
 
-    def test_every_shift_runs_the_quick_tests_on_one_jdk(self):
+    def test_every_shift_runs_the_quick_tests_once(self) -> None:
         for shift in SHIFTS.values():
             self.assertEqual(1, len({"tests", "laptop"} & set(choose(STEPS, shift))))
 

@@ -15,7 +15,6 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest]
-        jdk: [21, 25]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 40
     steps:
@@ -23,7 +22,7 @@ jobs:
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: ${{ matrix.jdk }}
+          java-version: 25
           cache: maven
       - run: ./mvnw -B verify
 

@@ -22,7 +22,7 @@ import java.util.function.IntUnaryOperator;
  * <pre>cd consistency-tests
  * java -Xmx1g -cp target/parley-consistency.jar benchmarks/CheckerBench.java [events] [model...]</pre>
  *
- * This command needs JDK 22 or later, which also finds {@link BenchHistories}. Each model is measured in two shapes: with two names, so
+ * This command also finds {@link BenchHistories}. Each model is measured in two shapes: with two names, so
  * that each name gets ten times the events, and with ten times the names. The times are the thread's CPU times, so they include neither
  * other programs nor the garbage collector. The exit code is 1 if a checker is too slow.
  */

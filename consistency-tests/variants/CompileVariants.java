@@ -99,7 +99,7 @@ public final class CompileVariants {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
             List<String> options = List.of(
-                    "--release", "21", "-parameters", "-proc:none", "-implicit:none",
+                    "--release", "25", "-parameters", "-proc:none", "-implicit:none",
                     "-Xlint:all,-processing,-classfile", "-Werror",
                     "-cp", jar.toString(), "-d", classes.toString());
             if (!compiler.getTask(null, files, null, options, null, files.getJavaFileObjectsFromPaths(patched)).call()) {

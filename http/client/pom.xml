@@ -13,10 +13,6 @@
   <name>Parley client</name>
   <description>Keys, watches, locks and configuration of a Parley cluster for Java programs</description>
 
-  <properties>
-    <maven.compiler.release>17</maven.compiler.release>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

@@ -14,7 +14,6 @@
   <description>Live, validated configuration and jobs that run once, for Spring Boot services</description>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
     <!-- The oldest supported version. .ci/trials/apps also runs the jar on the newest one. -->
     <spring-boot.version>3.5.16</spring-boot.version>
     <!-- Loading Spring takes longer than the tests, and each process loads it anew. -->

@@ -80,13 +80,6 @@
       <artifactId>jetty-http2-client</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- BlockingInMonitorsTest reads the bytecode of the starter too. It uses ASM, which comes with Jetty. -->
-    <dependency>
-      <groupId>dev.parley</groupId>
-      <artifactId>parley-spring-boot-starter</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>

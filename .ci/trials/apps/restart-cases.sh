@@ -17,7 +17,7 @@ build_stock() {
   local boot=${boots[0]}
   [ ! -d "$work/stock" ] || return 0
   build_starter
-  javac -J-XX:TieredStopAtLevel=1 --release 17 -proc:none -d "$work/stock" -cp "$(stock_path)" "$apps"/starter/Stock*.java
+  "$jdk/bin/javac" -J-XX:TieredStopAtLevel=1 -proc:none -d "$work/stock" -cp "$(stock_path)" "$apps"/starter/Stock*.java
 }
 
 create_stock() {

@@ -3,8 +3,8 @@
 
 boots=(3.5.16 4.2.0)
 declare -A cloud_of_boot=([3.5.16]=2025.0.0 [4.2.0]=2026.0.0)
-java_17=$(.ci/trials/java-17) || exit
-small_java=("$java_17" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xmx256m)
+jdk=$(./parley --print-build-jdk) || exit
+small_java=("$jdk/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xmx256m)
 
 # Prints the class path of some profiles of pom.xml, which Maven resolves only once.
 libraries() { # profiles, Boot's version
@@ -19,7 +19,7 @@ class_path() { # class, profiles of pom.xml, Boot's version
   local jars
   jars=$(libraries "$2" "$3")
   [ -f "$work/classes/$1.class" ] \
-    || javac -J-XX:TieredStopAtLevel=1 --release 17 -proc:none -d "$work/classes" -cp "$jars" "$apps/$1.java" >&2
+    || "$jdk/bin/javac" -J-XX:TieredStopAtLevel=1 -proc:none -d "$work/classes" -cp "$jars" "$apps/$1.java" >&2
   echo "$work/classes:$jars"
 }
 

@@ -153,7 +153,7 @@ async def run(node: Node, runs: Path) -> None:
     print("connected " + ", ".join(f"{len(clients)} {kind}" for kind, clients in crowd.items()), flush=True)
 
     ponging = asyncio.create_task(keep_alive(crowd["chat clients"]))
-    # The clients connect as fast as the processors allow, which may delay the job on any JDK.
+    # The clients connect as fast as the processors allow, which may delay the job.
     await until("the job to catch up", lambda: job_delays(runs)[-1] < 1)
     earlier = job_delays(runs)[:-1]
     print(f"meanwhile, the job started at most {max(earlier):.2f} s late")

@@ -12,6 +12,10 @@
   <artifactId>orders</artifactId>
   <version>1</version>
 
+  <properties>
+    <java.version>25</java.version>
+  </properties>
+
   <repositories>
     <!-- repository -->
   </repositories>

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * An archive of the classes that a node loads. It saves processor time at each start. Java 25 makes it during one short life of a node, and
+ * An archive of the classes that a node loads. It saves processor time at each start. The JVM makes it during one short life of a node, and
  * ignores it when it was made by another JVM or of another jar.
  */
 final class ClassArchive {
@@ -33,10 +33,6 @@ final class ClassArchive {
      * @param jvm the command that starts the JVM of a node, without its classes
      */
     static Optional<Path> of(Path jar, List<String> jvm) {
-        // An older JVM cannot make an archive, and refuses to start with the options for one that Java 25 has left.
-        if (Runtime.version().feature() < 25) {
-            return Optional.empty();
-        }
         return KNOWN.computeIfAbsent(jar, same -> find(same, jvm));
     }
 

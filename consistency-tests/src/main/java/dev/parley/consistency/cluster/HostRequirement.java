@@ -16,7 +16,7 @@ public enum HostRequirement {
             + " not Docker Desktop or rootless Docker"),
     C_COMPILER("Linux and a C compiler named cc; on Debian, install gcc and libc6-dev"),
     FAKETIME("libfaketime; on Debian or Ubuntu, install the package of that name"),
-    JAVA_COMPILER("a Java compiler; set PARLEY_JAVA_HOME to a JDK 21 or newer");
+    JAVA_COMPILER("a Java compiler; set PARLEY_JAVA_HOME to a JDK 25 or newer");
 
     private final String needAndRemedy;
 

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 
 /**
  * The list of the results in which today's build deliberately differs from a release. The head of corrections.txt describes its format.
- * This class uses only Java 17, so that checks outside this module can run its source file.
+ * This class uses only the JDK, so that checks outside this module can run its source file.
  */
 record Corrections(List<Correction> all) {
     private static final Pattern ENTRY =

@@ -6,12 +6,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A reentrant replacement for {@code synchronized}, for code that may block while it holds the lock.
- *
- * <p>On JDK 21, a virtual thread keeps its carrier while it blocks inside a monitor, and so does every virtual thread that waits to enter
- * that monitor. A few such threads stop all other virtual threads, including the one that they wait for.
- */
+/** A reentrant lock that runs a block of code, as {@code synchronized} does. */
 public final class Mutex {
     @FunctionalInterface
     public interface Query<T extends @Nullable Object, E extends Exception> {

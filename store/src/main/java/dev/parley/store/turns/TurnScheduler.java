@@ -41,7 +41,7 @@ final class TurnScheduler {
     /** The slice between the requests of one caller, whose short lists should not wait for its own export. */
     static final long OWN_SLICE_NANOS = Duration.ofMillis(50).toNanos();
 
-    /** On JDK 21, a new holder finds no carrier if waiters have pinned all of them. Passing the turn on eventually frees one. */
+    /** A new holder may find no carrier, for example while all are blocked in file calls. Its turn then passes on. */
     private static final long RESUME_NANOS_MAX = Duration.ofMillis(500).toNanos();
 
     private static final Executor TIMER = CompletableFuture.delayedExecutor(2, TimeUnit.MILLISECONDS, Runnable::run);

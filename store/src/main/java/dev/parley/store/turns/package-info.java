@@ -10,8 +10,7 @@
  * much, such as a password hash, asks for a turn with {@code Turns.take}. Other threads, such as the replica's, never wait.
  *
  * <p>Any read of the tables may therefore wait, or throw {@link dev.parley.store.turns.TurnDenied}. Code that reads them under a
- * lock that short requests need must use {@code Turns.exempt}, which the tests' {@code LockedWaitCheck} enforces. That lock must be a
- * {@link dev.parley.store.turns.Mutex}, because JDK 21 cannot unmount a thread inside {@code synchronized}.
+ * lock that short requests need must use {@code Turns.exempt}, which the tests' {@code LockedWaitCheck} enforces.
  */
 @NullMarked
 package dev.parley.store.turns;

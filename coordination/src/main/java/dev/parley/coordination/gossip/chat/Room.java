@@ -42,7 +42,6 @@ final class Room implements RetentionLimit.Buffer {
     /** A follower gets this much even when the memory for catching up is exhausted. It holds any message, and fits into a socket's buffer. */
     private static final int UNCOUNTED_START_BYTES = 32 << 10;
 
-    /** Not a monitor, because the owner reads tables while it holds the lock. */
     private final Mutex lock = new Mutex();
 
     private final WaitingReaders followers = new WaitingReaders();

@@ -42,7 +42,6 @@ final class SessionMutex implements Permit, SessionListener {
         // The ensemble may take longer to answer than anybody wants to wait; what comes after that is given back.
         taken.completeOnTimeout(Optional.empty(), patience.toNanos(), TimeUnit.NANOSECONDS);
         connection.addListener(this);
-        // Not a virtual thread: the mutex waits inside a monitor and would keep a carrier.
         Thread.ofPlatform().daemon().name("turn").start(() -> {
             try {
                 hold(patience, taken);

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The script {@code parley}, copied to where there is nothing to build. */
 final class LauncherTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final String TRAINING_STAMP = "parley-25.aot.tried";
 
     @TempDir
     Path directory;
@@ -32,13 +34,31 @@ final class LauncherTest {
 
     @Test
     void withoutASuitableJdkItSaysWhatIsThereAndWhatIsNeeded() throws Exception {
-        String needed = "; JDK 21 or newer is required";
+        String needed = "; JDK 25 or newer is required";
         assertEquals(
                 List.of("parley: PARLEY_JAVA_HOME is /nowhere, which contains no JDK" + needed),
                 run(70, Map.of("PARLEY_JAVA_HOME", "/nowhere"), "dev"));
         assertEquals(
-                List.of("parley: PARLEY_JAVA_HOME points to JDK 17" + needed),
-                run(70, Map.of("PARLEY_JAVA_HOME", jdk("17.0.9").toString()), "dev"));
+                List.of("parley: PARLEY_JAVA_HOME points to JDK 24" + needed),
+                run(70, Map.of("PARLEY_JAVA_HOME", jdk("24.0.2").toString()), "dev"));
+    }
+
+    @Test
+    void ifEveryJdkIsTooOldNeitherAStartNorMavenBuildsAnything() throws Exception {
+        // A test cannot hide the machine's own JDKs, so this copy of the launcher needs a version that none of them
+        // has.
+        executable(
+                directory.resolve("parley"),
+                Files.readString(Path.of("../../parley")).replaceFirst("java_needed=\\d+", "java_needed=99"));
+        executable(directory.resolve("mvnw"), Files.readString(Path.of("../../mvnw")));
+        Map<String, String> environment = Map.of("JAVA_HOME", jdk("98.0.1").toString(), "PARLEY_JAVA_HOME", "");
+        List<String> refusal = List.of(
+                "parley: JDK 99 or newer is required, but only JDK 98 was found; install one, or set JAVA_HOME");
+
+        assertEquals(refusal, run(70, environment, "dev"));
+        var maven = new ProcessBuilder(directory.resolve("mvnw").toString(), "verify").redirectErrorStream(true);
+        maven.environment().putAll(environment);
+        assertEquals(refusal, outputOf(maven.start(), 70));
     }
 
     @Test
@@ -62,7 +82,7 @@ final class LauncherTest {
         Path newest =
                 Files.createDirectories(directory.resolve("candidates/java")).resolve("tem");
         Files.move(jdk("99.0.1"), newest);
-        Path chosen = jdk("21.0.1");
+        Path chosen = jdk("25.0.1");
         Map<String, String> environment = Map.of("SDKMAN_DIR", directory.toString(), "JAVA_HOME", chosen.toString());
 
         assertEquals(List.of(chosen.toString()), run(0, environment, "--print-build-jdk"));
@@ -76,7 +96,7 @@ final class LauncherTest {
         String trim = "-XX:TrimNativeHeapInterval=60000";
 
         List<String> words =
-                run(0, Map.of("PARLEY_JAVA_HOME", jdk("21.0.1").toString(), "OSTYPE", "darwin24", "LC_ALL", "C"), "kv");
+                run(0, Map.of("PARLEY_JAVA_HOME", jdk("25.0.1").toString(), "OSTYPE", "darwin24", "LC_ALL", "C"), "kv");
 
         assertEquals("LC_ALL=en_US.UTF-8", words.getLast());
         assertFalse(words.contains(trim));
@@ -103,7 +123,6 @@ final class LauncherTest {
                 words.subList(words.indexOf("-Xmx1g"), words.size()));
         assertTrue(words.contains("-Xmx384m") && words.indexOf("-Xmx384m") < words.indexOf("-Xmx1g"), words.toString());
         assertTrue(words.contains("-Xlog:all=warning:stderr"), words.toString());
-        assertFalse(words.contains("-Xlog:aot=off:stderr"), "JDK 21 does not know this tag");
     }
 
     @Test
@@ -138,7 +157,7 @@ final class LauncherTest {
     @Test
     void runKeepsTheProgramsJavaOptionsAwayFromItsOwnJvm() throws Exception {
         jar();
-        Path home = jdk("21.0.1");
+        Path home = jdk("25.0.1");
         executable(home.resolve("bin/java"), "#!/bin/sh\nenv\n");
         String agent = "JAVA_TOOL_OPTIONS=-javaagent:a.jar";
 
@@ -169,7 +188,7 @@ final class LauncherTest {
         Files.writeString(source, "class B {}");
         Files.setLastModifiedTime(source, FileTime.from(later.plusSeconds(20)));
         Map<String, String> environment =
-                Map.of("PARLEY_JAVA_HOME", jdk("21.0.1").toString());
+                Map.of("PARLEY_JAVA_HOME", jdk("25.0.1").toString());
         assertTrue(run(70, environment, "kv").contains("[ERROR] built"));
         for (String file :
                 List.of("http/cli/src/build/commit", "store/src/main/java/dev/parley/store/command/EntryCodec.java")) {
@@ -194,7 +213,7 @@ final class LauncherTest {
                 until [ -e rest ]; do sleep 0.01; done
                 echo whole >http/target/parley.jar
                 """);
-        Path home = jdk("21.0.1");
+        Path home = jdk("25.0.1");
         // It runs until its standard input ends.
         executable(home.resolve("bin/java"), "#!/bin/sh\nwhile [ \"$1\" != -jar ]; do shift; done\ncat \"$2\" -\n");
         Files.setLastModifiedTime(jar, FileTime.fromMillis(0));
@@ -225,6 +244,7 @@ final class LauncherTest {
     void theFirstStartWaitsForNothingAndLaterOnesHaveACache() throws Exception {
         backdate(jar());
         Path made = directory.resolve("http/target").toRealPath();
+        Files.delete(made.resolve(TRAINING_STAMP));
         // The background training starts through nice. This replacement holds it back, because it could otherwise
         // finish before the first start looks for a cache. It also keeps the priority, so the training cannot starve.
         Path tools = Files.createDirectory(directory.resolve("tools"));
@@ -274,36 +294,6 @@ final class LauncherTest {
     }
 
     @Test
-    void onJava21NodesAndCommandsHaveSeparateArchives() throws Exception {
-        String archive =
-                "-XX:SharedArchiveFile=" + jar().getParent().toRealPath().resolve("parley-21");
-
-        assertTrue(words("", "node").contains(archive + ".jsa"));
-        assertTrue(words("", "kv").contains(archive + "-commands.jsa"));
-    }
-
-    @Test
-    void onJava21AnArchiveLastsAsLongAsItsJar() throws Exception {
-        Path jar = jar();
-        Path archive = jar.resolveSibling("parley-21.jsa");
-        words("", "node");
-
-        // The new jar can be older than the former jar, or come from a clock that was ahead.
-        for (long days : List.of(0L, 1_000L, 30_000L)) {
-            Files.setLastModifiedTime(
-                    jar, FileTime.fromMillis(Duration.ofDays(days).toMillis()));
-            // A node of the former jar writes its archive only when it stops.
-            Files.writeString(archive, "of the former jar");
-            words("", "node");
-            assertFalse(Files.exists(archive));
-
-            Files.writeString(archive, "of this jar");
-            words("", "node");
-            assertTrue(Files.exists(archive));
-        }
-    }
-
-    @Test
     void whoMayNotWriteBesideTheJarHasACacheOfItsOwn() throws Exception {
         Path made = backdate(jar()).getParent();
         Path own = Files.createDirectory(directory.resolve("own"));
@@ -323,8 +313,12 @@ final class LauncherTest {
                 words.stream().anyMatch(word -> word.startsWith("-XX:AOTCache=" + own + "/parley/")), words.toString());
     }
 
+    /** The stamp keeps a node's start from beginning a training, which would outlive the test. */
     private Path jar() throws IOException {
         Path jar = Files.createDirectories(directory.resolve("http/target")).resolve("parley.jar");
+        Files.setLastModifiedTime(
+                Files.writeString(jar.resolveSibling(TRAINING_STAMP), ""),
+                FileTime.from(Instant.now().plus(Duration.ofDays(30))));
         return Files.writeString(jar, "");
     }
 
@@ -354,12 +348,15 @@ final class LauncherTest {
     private List<String> words(String options, String... arguments) throws Exception {
         return run(
                 0,
-                Map.of("PARLEY_JAVA_HOME", jdk("21.0.1").toString(), "PARLEY_JAVA_OPTIONS", options, "LC_ALL", "C"),
+                Map.of("PARLEY_JAVA_HOME", jdk("25.0.1").toString(), "PARLEY_JAVA_OPTIONS", options, "LC_ALL", "C"),
                 arguments);
     }
 
     private List<String> run(int exitCode, Map<String, String> environment, String... words) throws Exception {
-        Process process = start(environment, words);
+        return outputOf(start(environment, words), exitCode);
+    }
+
+    private static List<String> outputOf(Process process, int exitCode) throws InterruptedException {
         List<String> lines = process.inputReader().lines().toList();
         assertEquals(exitCode, process.waitFor(), lines.toString());
         return lines;
@@ -420,7 +417,7 @@ final class LauncherTest {
         jar();
 
         List<String> words =
-                run(0, Map.of("PARLEY_JAVA_HOME", jdk("21.0.1").toString(), "JAVA_TOOL_OPTIONS", "-Xmx1g"), "dev");
+                run(0, Map.of("PARLEY_JAVA_HOME", jdk("25.0.1").toString(), "JAVA_TOOL_OPTIONS", "-Xmx1g"), "dev");
 
         assertTrue(words.indexOf("-Xmx1g") > words.indexOf("-Xmx384m"), words::toString);
     }

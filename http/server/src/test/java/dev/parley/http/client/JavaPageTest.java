@@ -128,7 +128,7 @@ class JavaPageTest {
         }
         Path file = Files.writeString(classes.resolve("Examples.java"), source.append("}\n"));
         var errors = new ByteArrayOutputStream();
-        List<String> options = new ArrayList<>(List.of("--release", "17", "-proc:none", "-d", classes.toString()));
+        List<String> options = new ArrayList<>(List.of("--release", "25", "-proc:none", "-d", classes.toString()));
         options.addAll(List.of("-cp", System.getProperty("java.class.path"), file.toString()));
         int result = ToolProvider.getSystemJavaCompiler().run(null, null, errors, options.toArray(String[]::new));
         assertEquals(0, result, () -> errors.toString(StandardCharsets.UTF_8));

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /**
  * Reports the user's {@code -XX} options that this JVM does not know. The launcher tells the JVM to ignore such options, because some of
- * its own exist only in newer JDKs, so a mistyped limit would otherwise go unnoticed.
+ * its own exist only on some systems, so a mistyped limit would otherwise go unnoticed.
  */
 final class UnknownJvmOptions {
     private static final List<String> VARIABLES =

@@ -70,7 +70,6 @@ final class UnknownJvmOptionsTest {
             List<String> names = OPTION.matcher(Files.readString(Path.of(launcher[0])))
                     .results()
                     .map(option -> option.group(1))
-                    .filter(name -> Runtime.version().feature() >= 25 || !name.startsWith("AOT"))
                     .toList();
 
             assertTrue(names.contains("MaxRAMPercentage"), names.toString());

@@ -67,14 +67,13 @@ public record ClientReplica(Replica replica, ConfigClient client, ClientMap.Read
 
     @Override
     public void read(boolean stale, long revisionMin, Duration timeout, Consumer<Reading> answered) {
-        // A record pattern in this lambda crashes javac 21.
         replica.read(
                 stale,
                 revisionMin,
                 timeout,
                 reading -> answered.accept(
-                        reading instanceof Reading.Ready ready
-                                ? new Reading.Ready(seen(ready.view()), ready.ageMillis())
+                        reading instanceof Reading.Ready(var view, var ageMillis)
+                                ? new Reading.Ready(seen(view), ageMillis)
                                 : reading));
     }
 
