@@ -78,21 +78,9 @@ final class CurrentHttpClient {
     void close() {
         lock.lock();
         try {
-            built.forEach(CurrentHttpClient::shutDown);
+            built.forEach(HttpClient::shutdownNow);
         } finally {
             lock.unlock();
-        }
-    }
-
-    /** Before Java 21, a client cannot be shut down, but it closes its connections when its selector thread is interrupted. */
-    private static void shutDown(HttpClient client) {
-        try {
-            HttpClient.class.getMethod("shutdownNow").invoke(client);
-        } catch (ReflectiveOperationException beforeJava21) {
-            String selector = client.toString().replaceFirst(".*\\((\\d+)\\)", "HttpClient-$1-SelectorManager");
-            ExitObserver.threads()
-                    .filter(thread -> thread.getName().equals(selector))
-                    .forEach(Thread::interrupt);
         }
     }
 }

@@ -42,7 +42,7 @@ final class ExitObserver {
         return threads().anyMatch(thread -> SIGNAL_THREADS.contains(thread.getName()));
     }
 
-    static Stream<Thread> threads() {
+    private static Stream<Thread> threads() {
         ThreadGroup root = Thread.currentThread().getThreadGroup();
         while (root.getParent() != null) {
             root = root.getParent();

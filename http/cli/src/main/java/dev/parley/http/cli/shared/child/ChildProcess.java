@@ -187,9 +187,8 @@ public final class ChildProcess implements AutoCloseable {
         try {
             PosixSignals.makeDeliverable("TERM");
             if (isProgram && InheritedDescriptors.exist()) {
-                var descriptors = new InheritedDescriptors();
-                long pid = descriptors.spawn(builder);
-                return new ChildProcess(pid, descriptors.onExit(pid), tree, terminal, leadsSession);
+                long pid = InheritedDescriptors.spawn(builder);
+                return new ChildProcess(pid, InheritedDescriptors.onExit(pid), tree, terminal, leadsSession);
             }
             Process process = builder.start();
             return new ChildProcess(

@@ -1,16 +1,18 @@
 package dev.parley.http.cli.shared.child;
 
-import static dev.parley.http.cli.shared.child.CLibrary.address;
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
 
 import java.io.IOException;
-import java.lang.ref.Reference;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,65 +36,70 @@ final class InheritedDescriptors {
     /** Covers the descriptors that other threads open during the start. */
     private static final int DESCRIPTOR_MARGIN = 64;
 
-    private final CLibrary libc;
-
-    InheritedDescriptors() throws IOException {
-        libc = new CLibrary();
-    }
+    private InheritedDescriptors() {}
 
     static boolean exist() {
         return !LISTED.isEmpty();
     }
 
     /** Starts the builder's command with the builder's environment, and returns the id of the process. */
-    long spawn(ProcessBuilder builder) throws IOException {
+    static long spawn(ProcessBuilder builder) throws IOException {
         Charset charset = ChildProcess.environmentCharset();
-        ByteBuffer words = stringArray(
-                command(builder).stream().map(word -> word.getBytes(charset)).toList());
-        ByteBuffer variables = stringArray(variables(builder.environment(), charset));
-        ByteBuffer pid = allocate(Integer.BYTES);
-        ByteBuffer actions = allocate(STRUCT_BYTES);
-        ByteBuffer attributes = allocate(STRUCT_BYTES);
-        libc.call("posix_spawn_file_actions_init", address(actions));
-        libc.call("posix_spawnattr_init", address(attributes));
-        try {
-            closeOwnDescriptors(address(actions));
-            // The mask in new attributes is empty, whereas the threads of a JVM block SIGQUIT.
-            libc.call("posix_spawnattr_setflags", address(attributes), POSIX_SPAWN_SETSIGMASK);
-            int error = libc.call(
-                    "posix_spawnp",
-                    address(pid),
-                    words.getLong(0),
-                    address(actions),
-                    address(attributes),
-                    address(words),
-                    address(variables));
-            if (error != 0) {
-                throw new IOException("posix_spawn failed with errno " + error);
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment words = stringArray(
+                    arena,
+                    command(builder).stream()
+                            .map(word -> word.getBytes(charset))
+                            .toList());
+            MemorySegment variables = stringArray(arena, variables(builder.environment(), charset));
+            MemorySegment pid = arena.allocate(JAVA_INT);
+            long actions = arena.allocate(STRUCT_BYTES, ADDRESS.byteAlignment()).address();
+            long attributes =
+                    arena.allocate(STRUCT_BYTES, ADDRESS.byteAlignment()).address();
+            CLibrary.call("posix_spawn_file_actions_init", actions);
+            CLibrary.call("posix_spawnattr_init", attributes);
+            try {
+                closeOwnDescriptors(actions);
+                // The mask in new attributes is empty, whereas the threads of a JVM block SIGQUIT.
+                CLibrary.call("posix_spawnattr_setflags", attributes, POSIX_SPAWN_SETSIGMASK);
+                long program = words.get(ADDRESS, 0).address();
+                int error = CLibrary.call(
+                        "posix_spawnp",
+                        pid.address(),
+                        program,
+                        actions,
+                        attributes,
+                        words.address(),
+                        variables.address());
+                if (error != 0) {
+                    throw new IOException("posix_spawn failed with errno " + error);
+                }
+                return pid.get(JAVA_INT, 0);
+            } finally {
+                CLibrary.call("posix_spawnattr_destroy", attributes);
+                CLibrary.call("posix_spawn_file_actions_destroy", actions);
             }
-            return pid.getInt(0);
-        } finally {
-            libc.call("posix_spawnattr_destroy", address(attributes));
-            libc.call("posix_spawn_file_actions_destroy", address(actions));
-            Reference.reachabilityFence(List.of(words, variables, actions, attributes));
         }
     }
 
     /** Reaps the process, and gives its exit code as {@link Process#exitValue} would. */
-    CompletableFuture<Integer> onExit(long pid) {
+    static CompletableFuture<Integer> onExit(long pid) {
         return CompletableFuture.supplyAsync(
                 () -> waitFor(pid), Thread.ofPlatform().daemon().name("reaper")::start);
     }
 
-    private int waitFor(long pid) {
-        ByteBuffer status = allocate(Integer.BYTES);
-        while (libc.call("waitpid", pid, address(status), 0) != pid) {
-            if (ProcessHandle.of(pid).isEmpty()) {
-                throw new IllegalStateException("the exit code of process " + pid + " was lost");
+    private static int waitFor(long pid) {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment result = arena.allocate(JAVA_INT);
+            while (CLibrary.call("waitpid", pid, result.address(), 0) != pid) {
+                if (ProcessHandle.of(pid).isEmpty()) {
+                    throw new IllegalStateException("the exit code of process " + pid + " was lost");
+                }
             }
+            int status = result.get(JAVA_INT, 0);
+            int signal = status & 0x7f;
+            return signal == 0 ? (status >> 8) & 0xff : PosixSignals.SIGNALLED + signal;
         }
-        int signal = status.getInt(0) & 0x7f;
-        return signal == 0 ? (status.getInt(0) >> 8) & 0xff : PosixSignals.SIGNALLED + signal;
     }
 
     /** A program accepts systemd's sockets only if LISTEN_PID is its own id, which is not known before the process exists. */
@@ -120,7 +127,7 @@ final class InheritedDescriptors {
     }
 
     /** The JVM does not mark its files and sockets close-on-exec. Closing a descriptor that is not open does no harm. */
-    private void closeOwnDescriptors(long actions) throws IOException {
+    private static void closeOwnDescriptors(long actions) throws IOException {
         List<String> inherited = List.of(LISTED.split(","));
         try (Stream<Path> open = Files.list(Path.of("/proc/self/fd"))) {
             int highest = open.mapToInt(link -> Integer.parseInt(link.toFile().getName()))
@@ -128,26 +135,19 @@ final class InheritedDescriptors {
                     .orElseThrow();
             for (int descriptor = 3; descriptor <= highest + DESCRIPTOR_MARGIN; descriptor++) {
                 if (!inherited.contains(Integer.toString(descriptor))) {
-                    libc.call("posix_spawn_file_actions_addclose", actions, descriptor);
+                    CLibrary.call("posix_spawn_file_actions_addclose", actions, descriptor);
                 }
             }
         }
     }
 
-    /** A null-terminated array of pointers, followed by the null-terminated strings that they point to. */
-    private static ByteBuffer stringArray(List<byte[]> strings) {
-        int offset = (strings.size() + 1) * Long.BYTES;
-        ByteBuffer array = allocate(
-                offset + strings.stream().mapToInt(string -> string.length + 1).sum());
-        long base = address(array);
-        for (byte[] string : strings) {
-            array.putLong(base + offset).put(offset, string);
-            offset += string.length + 1;
+    /** A null-terminated array of pointers to null-terminated strings. */
+    private static MemorySegment stringArray(Arena arena, List<byte[]> strings) {
+        MemorySegment array = arena.allocate(ADDRESS, strings.size() + 1L);
+        for (int index = 0; index < strings.size(); index++) {
+            byte[] string = strings.get(index);
+            array.setAtIndex(ADDRESS, index, arena.allocateFrom(JAVA_BYTE, Arrays.copyOf(string, string.length + 1)));
         }
-        return array.rewind();
-    }
-
-    private static ByteBuffer allocate(int bytes) {
-        return ByteBuffer.allocateDirect(bytes).order(ByteOrder.nativeOrder());
+        return array;
     }
 }

@@ -92,18 +92,14 @@ public final class PosixSignals implements AutoCloseable {
 
     /** Keeps SIGQUIT from printing the threads of this JVM, which Java's API does not allow. */
     static void muteQuit() {
-        try {
-            discard("QUIT");
-        } catch (IOException unsupported) {
-            // The thread dump is only a nuisance.
-        }
+        discard("QUIT");
     }
 
     /**
      * Lets future children receive a signal that this JVM was started to ignore, as {@code nohup} does with SIGHUP, and a script does with
      * SIGINT for its background jobs. A child would inherit that, and a shell cannot even trap such a signal. This JVM stays immune to it.
      */
-    public static void makeDeliverable(String name) throws IOException {
+    public static void makeDeliverable(String name) {
         if (isIgnored(name)) {
             discard(name);
         }
@@ -121,9 +117,11 @@ public final class PosixSignals implements AutoCloseable {
     }
 
     /** Makes a C function without any effect the handler. Unlike an ignored signal, a handled one has its default action in a child. */
-    private static void discard(String name) throws IOException {
-        var libc = new CLibrary();
-        libc.call("signal", number(name).orElseThrow(), libc.addressOf("getpid"));
+    private static void discard(String name) {
+        CLibrary.call(
+                "signal",
+                number(name).orElseThrow(),
+                CLibrary.function("getpid").address());
     }
 
     @Override

@@ -45,15 +45,9 @@ public enum StreamKind {
         }
     }
 
-    /** Java 22 to 24 have a console even without a terminal. They tell the difference by a method that Java 21 lacks. */
     private static boolean hasConsole() {
         Console console = System.console();
-        try {
-            return console != null
-                    && (Boolean) Console.class.getMethod("isTerminal").invoke(console);
-        } catch (ReflectiveOperationException java21) {
-            return true;
-        }
+        return console != null && console.isTerminal();
     }
 
     static StreamKind ofTarget(String target) {
