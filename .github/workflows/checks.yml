@@ -35,7 +35,7 @@ jobs:
     timeout-minutes: 15
     steps:
       - uses: actions/checkout@v7
-      # Each script installs the oldest supported version of its language with micromamba.
+      # The scripts for Python and Go install the oldest supported version of their language with micromamba.
       - uses: mamba-org/setup-micromamba@v3
       - uses: actions/setup-node@v7
         with:
