@@ -5,12 +5,12 @@ import dev.parley.coordination.hook.EventListener;
 import dev.parley.coordination.process.Kind;
 import dev.parley.coordination.process.kind.InstalledKinds;
 import dev.parley.coordination.process.kind.ProcessFactory;
+import dev.parley.coordination.text.UserText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,7 +41,6 @@ import org.slf4j.LoggerFactory;
 final class PluginLoader {
     private static final Logger LOG = LoggerFactory.getLogger(PluginLoader.class);
     private static final String SERVICES = "META-INF/services/";
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     private final Duration timeout;
     private final List<Kind> kinds = new ArrayList<>();
@@ -97,8 +96,7 @@ final class PluginLoader {
             }
             for (ZipEntry entry : entries) {
                 String service = entry.getName().substring(SERVICES.length());
-                new String(zip.getInputStream(entry).readAllBytes(), StandardCharsets.UTF_8)
-                        .replace(BYTE_ORDER_MARK, "")
+                UserText.decode(entry.getName(), zip.getInputStream(entry).readAllBytes(), IOException::new)
                         .lines()
                         .map(line -> line.replaceFirst("#.*", "").strip())
                         .filter(name -> !name.isEmpty())

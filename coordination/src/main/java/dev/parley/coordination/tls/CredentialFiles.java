@@ -1,8 +1,7 @@
 package dev.parley.coordination.tls;
 
-import dev.parley.store.data.TextEncoding;
+import dev.parley.coordination.text.UserText;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
@@ -64,12 +63,7 @@ public record CredentialFiles(Path certificate, Path key, Optional<Path> passwor
     }
 
     private static String firstLine(Path file) throws IOException, GeneralSecurityException {
-        byte[] content = TlsFile.bytesOf(file);
-        try {
-            String text = TextEncoding.ofJson(content, 0, content.length).decode(content, 0, content.length);
-            return text.lines().findFirst().orElse("");
-        } catch (CharacterCodingException malformed) {
-            throw new GeneralSecurityException(file + " is neither UTF-8 nor UTF-16; save it as UTF-8", malformed);
-        }
+        String text = UserText.decode(file.toString(), TlsFile.bytesOf(file), GeneralSecurityException::new);
+        return text.lines().findFirst().orElse("");
     }
 }

@@ -24,9 +24,9 @@ public final class Pem {
     private Pem() {}
 
     /** Returns all blocks, and ignores the text around them, such as OpenSSL's bag attributes. */
-    static List<PemObject> blocks(byte[] content) throws IOException {
+    static List<PemObject> blocks(String text) throws IOException {
         List<PemObject> found = new ArrayList<>();
-        try (var reader = new PemReader(new StringReader(normalize(content)))) {
+        try (var reader = new PemReader(new StringReader(normalize(text)))) {
             for (PemObject block = reader.readPemObject(); block != null; block = reader.readPemObject()) {
                 found.add(block);
             }
@@ -34,18 +34,9 @@ public final class Pem {
         return found;
     }
 
-    /**
-     * Undoes what editors, shells and templates do to PEM. The blocks are ASCII, so dropping all other bytes decodes UTF-16 and UTF-32
-     * and removes byte order marks. That also works for a file that mixes encodings, as PowerShell's {@code >>} produces.
-     */
-    private static String normalize(byte[] content) {
-        var ascii = new StringBuilder(content.length);
-        for (byte unit : content) {
-            if (unit > 0) {
-                ascii.append((char) unit);
-            }
-        }
-        String text = ascii.toString().strip();
+    /** Undoes what editors, shells and templates do to PEM. The blocks are ASCII, so other characters, such as no-break spaces, are noise. */
+    private static String normalize(String saved) {
+        String text = saved.replaceAll("\\P{ASCII}", "").strip();
         if (text.startsWith(BEGIN_IN_BASE64)) {
             text = new String(Base64.getMimeDecoder().decode(text), ISO_8859_1);
         }

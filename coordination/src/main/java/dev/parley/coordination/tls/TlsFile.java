@@ -2,6 +2,7 @@ package dev.parley.coordination.tls;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.parley.coordination.text.UserText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -80,12 +81,17 @@ public final class TlsFile {
                 && content[0] == DER_SEQUENCE
                 && !new String(content, ISO_8859_1).contains("-----BEGIN ");
         try {
-            return new TlsFile(name, isDer ? derBlocks(content) : Pem.blocks(content), password);
+            return new TlsFile(name, isDer ? derBlocks(content) : Pem.blocks(pemText(name, content)), password);
         } catch (IOException | RuntimeException damaged) {
             // Bouncy Castle reports malformed input with several kinds of unchecked exceptions.
             throw new GeneralSecurityException(
                     name + " is damaged or incomplete " + (isDer ? "DER: " : "PEM: ") + damaged.getMessage(), damaged);
         }
+    }
+
+    private static String pemText(String name, byte[] content) throws GeneralSecurityException {
+        return UserText.decode(
+                name, content, cause -> new GeneralSecurityException(name + " is not PEM, DER or PKCS #12: " + cause));
     }
 
     /** Gives each DER value the label that PEM would give it. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -96,6 +97,9 @@ final class TlsFileTest {
                 .key());
         String cut = TlsSamples.text("ec.crt") + TlsSamples.text("rsa.crt").substring(0, 200);
         assertRefused("incomplete", () -> TlsFile.parse("f", cut.getBytes(UTF_8), PASSWORD));
+        assertRefused(
+                "f is not PEM, DER or PKCS #12: line 1 of f contains a NUL",
+                () -> TlsFile.parse("f", two.getBytes(StandardCharsets.UTF_16LE), PASSWORD));
         assertRefused("is a directory", () -> TlsFile.read(directory, PASSWORD));
         assertRefused(
                 "larger than 4 MiB",

@@ -1,13 +1,11 @@
 package dev.parley.coordination.tls;
 
 import static java.nio.charset.StandardCharsets.UTF_16;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -71,17 +69,10 @@ public final class TlsSamples {
         String certificate = text("ec.crt");
         String key = text("ec-sec1.key");
         String both = certificate + key;
-        byte[] appended = key.getBytes(UTF_16);
         return Map.ofEntries(
                 Map.entry("byte order marks", ("\uFEFF" + certificate + "\uFEFF" + key).getBytes(UTF_8)),
                 Map.entry("UTF-16 and CRLF", both.replace("\n", "\r\n").getBytes(UTF_16)),
-                Map.entry("UTF-16 without a mark", both.getBytes(UTF_16LE)),
-                Map.entry(
-                        "UTF-16 appended",
-                        ByteBuffer.allocate(certificate.length() + appended.length)
-                                .put(certificate.getBytes(UTF_8))
-                                .put(appended)
-                                .array()),
+                Map.entry("no-break spaces", both.replaceAll("(?m)^", "\u00a0").getBytes(UTF_8)),
                 Map.entry("no final newline", (certificate.strip() + key.strip()).getBytes(UTF_8)),
                 Map.entry("indented", both.indent(4).getBytes(UTF_8)),
                 Map.entry("one line", both.replace('\n', ' ').getBytes(UTF_8)),

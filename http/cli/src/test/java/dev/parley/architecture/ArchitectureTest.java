@@ -163,6 +163,7 @@ class ArchitectureTest {
                                 "dev.parley.http.message..",
                                 "dev.parley.http",
                                 "dev.parley.coordination.json..",
+                                "dev.parley.coordination.text..",
                                 "dev.parley.store.memory..",
                                 "dev.parley.store.turns..",
                                 "dev.parley.store.data..",

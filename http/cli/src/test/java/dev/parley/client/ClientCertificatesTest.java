@@ -14,6 +14,7 @@ import dev.parley.coordination.tls.TlsMode;
 import dev.parley.coordination.tls.TlsSamples;
 import dev.parley.http.api.settings.HttpConfig;
 import dev.parley.http.server.TestServer;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +59,22 @@ final class ClientCertificatesTest {
             var file = new CertificateFile(variant.getKey(), variant.getValue(), Optional.empty());
             assertEquals(asNodeReads("ec.crt"), ClientCertificates.chain(file.key(), file.certificates()));
         }
-        assertEquals("pässword", SavedText.firstLine("pässword\r\n".getBytes(UTF_16)));
+    }
+
+    @Test
+    void aPasswordIsUtf8OrMarkedUtf16() throws Exception {
+        Path file = directory.resolve("password");
+        for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE")) {
+            Files.writeString(file, "\uFEFFpässword\r\n", Charset.forName(charset));
+            assertEquals("pässword", ClientCertificates.firstLine(file), charset);
+        }
+        for (byte[] other :
+                List.of("ÿä".getBytes(StandardCharsets.ISO_8859_1), "pass".getBytes(StandardCharsets.UTF_16LE))) {
+            Files.write(file, other);
+            String message = assertThrows(IllegalArgumentException.class, () -> ClientCertificates.firstLine(file))
+                    .getMessage();
+            assertTrue(message.startsWith(file.toString()) && message.endsWith("save the file as UTF-8"), message);
+        }
     }
 
     @Test

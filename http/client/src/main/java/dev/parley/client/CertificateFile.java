@@ -58,17 +58,20 @@ final class CertificateFile {
         boolean isDer = content.length > 0
                 && content[0] == DerValue.SEQUENCE
                 && !new String(content, ISO_8859_1).contains("-----BEGIN ");
+        String text = isDer ? "" : CredentialText.decode(name, content, IllegalArgumentException::new);
         try {
-            this.blocks = isDer ? derBlocks(content) : pemBlocks(SavedText.ascii(content));
+            this.blocks = isDer ? derBlocks(content) : pemBlocks(text);
         } catch (IllegalArgumentException | IndexOutOfBoundsException damaged) {
             throw unusable("it is damaged or incomplete", damaged);
         }
     }
 
     private static List<Block> pemBlocks(String saved) {
-        String decoded = saved.startsWith(BEGIN_IN_BASE64)
-                ? SavedText.ascii(Base64.getMimeDecoder().decode(saved))
-                : saved;
+        // The blocks are ASCII, so other characters, such as no-break spaces, are noise.
+        String ascii = saved.replaceAll("\\P{ASCII}", "").strip();
+        String decoded = ascii.startsWith(BEGIN_IN_BASE64)
+                ? new String(Base64.getMimeDecoder().decode(ascii), ISO_8859_1)
+                : ascii;
         String text = decoded.replace("\\r", "")
                 .replace("\\n", "\n")
                 .lines()

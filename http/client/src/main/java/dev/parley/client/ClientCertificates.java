@@ -156,10 +156,14 @@ record ClientCertificates(
     }
 
     private CertificateFile read(Path file) {
-        return new CertificateFile(
-                file.toString(),
-                bytesOf(file),
-                password.map(ClientCertificates::bytesOf).map(SavedText::firstLine));
+        return new CertificateFile(file.toString(), bytesOf(file), password.map(ClientCertificates::firstLine));
+    }
+
+    static String firstLine(Path file) {
+        return CredentialText.decode(file.toString(), bytesOf(file), IllegalArgumentException::new)
+                .lines()
+                .findFirst()
+                .orElse("");
     }
 
     private static byte[] bytesOf(Path file) {

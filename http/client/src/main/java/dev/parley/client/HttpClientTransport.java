@@ -154,12 +154,16 @@ final class HttpClientTransport implements NodeTransport {
     private static String authorization(Path file) {
         String beginning = "Authorization: ";
         try (InputStream in = Files.newInputStream(file)) {
-            String line = SavedText.ascii(in.readNBytes(ACCESS_FILE_BYTES_MAX))
+            String line = CredentialText.decode(
+                            file.toString(),
+                            in.readNBytes(ACCESS_FILE_BYTES_MAX),
+                            cause -> new ParleyException(Outcome.NOT_APPLIED, cause))
+                    .strip()
                     .lines()
                     .findFirst()
                     .orElse("")
                     .strip();
-            if (line.startsWith(beginning + "Bearer ")) {
+            if (line.startsWith(beginning + "Bearer ") && line.chars().allMatch(c -> c >= ' ' && c <= '~')) {
                 return line.substring(beginning.length());
             }
             if (JWT.matcher(line).matches()) {

@@ -1,12 +1,10 @@
 package dev.parley.store.backup;
 
-import dev.parley.store.data.TextEncoding;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
@@ -33,20 +31,20 @@ public final class ArchiveKey {
         this.secret = secret;
     }
 
-    /** Takes the 32 bytes as they are, in base64 or in hexadecimal digits; empty when the content is none of these. */
-    public static Optional<ArchiveKey> parse(byte[] content) {
-        if (content.length == BYTES) {
-            return Optional.of(new ArchiveKey(content.clone()));
-        }
+    /** Empty unless there are exactly 32 bytes. */
+    public static Optional<ArchiveKey> ofBytes(byte[] secret) {
+        return secret.length == BYTES ? Optional.of(new ArchiveKey(secret.clone())) : Optional.empty();
+    }
+
+    /** Empty unless the text has 32 bytes in base64 or in hexadecimal digits. */
+    public static Optional<ArchiveKey> parse(String text) {
+        String digits = text.strip();
         try {
-            String text = TextEncoding.ofJson(content, 0, content.length)
-                    .decode(content, 0, content.length)
-                    .strip();
-            byte[] secret = text.matches("[0-9A-Fa-f]{64}")
-                    ? HexFormat.of().parseHex(text)
-                    : Base64.getDecoder().decode(text);
-            return secret.length == BYTES ? Optional.of(new ArchiveKey(secret)) : Optional.empty();
-        } catch (IllegalArgumentException | CharacterCodingException malformed) {
+            return ofBytes(
+                    digits.matches("[0-9A-Fa-f]{64}")
+                            ? HexFormat.of().parseHex(digits)
+                            : Base64.getDecoder().decode(digits));
+        } catch (IllegalArgumentException malformed) {
             return Optional.empty();
         }
     }

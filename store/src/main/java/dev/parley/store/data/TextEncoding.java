@@ -1,89 +1,57 @@
 package dev.parley.store.data;
 
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
-import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Stream;
 
-/**
- * The encodings that texts come in, and whether a text is well-formed.
- *
- * <p>JSON should be UTF-8 without a byte order mark, but editors and shells of Windows write the mark, or UTF-16. The first bytes tell
- * which it is, with or without a mark, because JSON begins with an ASCII character that is not NUL.
- */
-public enum TextEncoding {
-    UTF_8(StandardCharsets.UTF_8, 0xEF, 0xBB, 0xBF),
-    // Before UTF-16, whose mark is the beginning of this one.
-    UTF_32LE(Charset.forName("UTF-32LE"), 0xFF, 0xFE, 0, 0),
-    UTF_32BE(Charset.forName("UTF-32BE"), 0, 0, 0xFE, 0xFF),
-    UTF_16LE(StandardCharsets.UTF_16LE, 0xFF, 0xFE),
-    UTF_16BE(StandardCharsets.UTF_16BE, 0xFE, 0xFF);
-
+/** Checks that text is well-formed, and reads the stored values that are not plain UTF-8. It does not decode new input. */
+public final class TextEncoding {
     private static final int WINDOW_CHARS = 4 << 10;
+    private static final Charset UTF_32LE = Charset.forName("UTF-32LE");
+    private static final Charset UTF_32BE = Charset.forName("UTF-32BE");
 
-    private final Charset charset;
-    private final int[] mark;
+    /** The mark of UTF-16LE is the beginning of that of UTF-32LE, so the order matters. */
+    private static final List<Mark> MARKS = Stream.of(UTF_8, UTF_32LE, UTF_32BE, UTF_16LE, UTF_16BE)
+            .map(charset -> new Mark(charset, Bytes.wrap("\uFEFF".getBytes(charset))))
+            .toList();
 
-    TextEncoding(Charset charset, int... mark) {
-        this.charset = charset;
-        this.mark = mark;
-    }
+    private record Mark(Charset charset, Bytes bytes) {}
 
-    public static TextEncoding ofJson(byte[] json, int start, int length) {
-        for (TextEncoding encoding : values()) {
-            if (encoding.markBytes(json, start, length) > 0) {
-                return encoding;
-            }
-        }
-        int first = length > 0 ? json[start] : -1;
-        int second = length > 1 ? json[start + 1] : -1;
-        int third = length > 2 ? json[start + 2] : -1;
-        if (first == 0) {
-            return second == 0 ? UTF_32BE : UTF_16BE;
-        }
-        if (second == 0) {
-            return third == 0 && length > 3 && json[start + 3] == 0 ? UTF_32LE : UTF_16LE;
-        }
-        return UTF_8;
-    }
-
-    public String charsetName() {
-        return charset.name();
-    }
-
-    /** The size of the byte order mark; 0 when there is none. */
-    public int markBytes(byte[] json, int start, int length) {
-        if (length < mark.length) {
-            return 0;
-        }
-        for (int i = 0; i < mark.length; i++) {
-            if ((json[start + i] & 0xFF) != mark[i]) {
-                return 0;
-            }
-        }
-        return mark.length;
-    }
-
-    /** The text without the byte order mark. @throws CharacterCodingException when it is not well-formed */
-    public String decode(byte[] json, int start, int length) throws CharacterCodingException {
-        int skipped = markBytes(json, start, length);
-        return charset.newDecoder()
-                .decode(ByteBuffer.wrap(json, start + skipped, length - skipped))
-                .toString();
-    }
+    private TextEncoding() {}
 
     /**
-     * JSON that was stored as it came, by a build that did not look at its encoding, as UTF-8 without a byte order mark. What is not
-     * well-formed becomes U+FFFD, so that the lists which contain the value can be read.
+     * Converts stored JSON to UTF-8 without a byte order mark, because early releases stored a value in the encoding in which it was sent.
+     * Malformed bytes become U+FFFD, so that the lists that contain the value can be read. These rules are part of the stored format.
      */
     public static Bytes repaired(Bytes stored) {
         byte[] json = stored.unsafeArray();
-        TextEncoding encoding = ofJson(json, 0, json.length);
-        int skipped = encoding.markBytes(json, 0, json.length);
-        return Bytes.utf8(new String(json, skipped, json.length - skipped, encoding.charset));
+        for (Mark mark : MARKS) {
+            if (stored.startsWith(mark.bytes())) {
+                int skipped = mark.bytes().size();
+                return Bytes.utf8(new String(json, skipped, json.length - skipped, mark.charset()));
+            }
+        }
+        return Bytes.utf8(new String(json, charsetWithoutMark(json)));
+    }
+
+    /** JSON begins with an ASCII character other than NUL, so the zeros around that character show the encoding. */
+    private static Charset charsetWithoutMark(byte[] json) {
+        boolean isSecondZero = json.length > 1 && json[1] == 0;
+        if (json.length > 0 && json[0] == 0) {
+            return isSecondZero ? UTF_32BE : UTF_16BE;
+        }
+        if (isSecondZero) {
+            return json.length > 3 && json[2] == 0 && json[3] == 0 ? UTF_32LE : UTF_16LE;
+        }
+        return UTF_8;
     }
 
     public static boolean isUtf8(byte[] bytes) {
@@ -100,7 +68,7 @@ public enum TextEncoding {
     }
 
     private static boolean decodesAsUtf8(ByteBuffer bytes) {
-        CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
+        CharsetDecoder decoder = UTF_8.newDecoder();
         CharBuffer window = CharBuffer.allocate(Math.min(WINDOW_CHARS, bytes.remaining()));
         CoderResult result;
         do {
@@ -109,7 +77,7 @@ public enum TextEncoding {
         return !result.isError();
     }
 
-    /** Whether the surrogates come in pairs, so that the text can be written in any of these encodings. */
+    /** Whether the surrogates come in pairs, so that the text can be written as UTF-8. */
     public static boolean isWellFormed(String text) {
         for (int i = 0; i < text.length(); i++) {
             char unit = text.charAt(i);

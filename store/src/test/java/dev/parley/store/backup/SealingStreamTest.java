@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -29,7 +28,7 @@ class SealingStreamTest {
     }
 
     private static ArchiveKey key(int seed) {
-        return ArchiveKey.parse(random(seed, 32)).orElseThrow();
+        return ArchiveKey.ofBytes(random(seed, 32)).orElseThrow();
     }
 
     private static byte[] sealed(byte[] content) throws IOException {
@@ -103,11 +102,10 @@ class SealingStreamTest {
                 HexFormat.of().formatHex(secret) + "\n",
                 HexFormat.of().withUpperCase().formatHex(secret),
                 Base64.getEncoder().encodeToString(secret) + "\r\n")) {
-            assertEquals(Optional.of(KEY), ArchiveKey.parse(text.getBytes(StandardCharsets.US_ASCII)), text);
-            assertEquals(Optional.of(KEY), ArchiveKey.parse(text.getBytes(StandardCharsets.UTF_16)), text);
+            assertEquals(Optional.of(KEY), ArchiveKey.parse(text), text);
         }
         for (String text : List.of("", "a passphrase", "0123456789abcdef", "x".repeat(33))) {
-            assertEquals(Optional.empty(), ArchiveKey.parse(text.getBytes(StandardCharsets.US_ASCII)), text);
+            assertEquals(Optional.empty(), ArchiveKey.parse(text), text);
         }
         assertFalse(KEY.toString().contains(HexFormat.of().formatHex(secret, 0, 4)));
     }

@@ -9,11 +9,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import dev.parley.coordination.json.ExactNumbers;
+import dev.parley.coordination.text.UserText;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.TextEncoding;
 import dev.parley.store.turns.Turns;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -60,16 +61,9 @@ public final class JsonReader {
     /** As {@link #read(Bytes)}. */
     static JsonNode read(byte[] body, int start, int length) {
         Turns.takeIfLarge(length);
-        TextEncoding encoding = TextEncoding.ofJson(body, start, length);
-        // The parser takes a byte order mark for a part of the text when nothing follows it.
-        int size = encoding.markBytes(body, start, length) == length ? 0 : length;
-        JsonNode node = encoding == TextEncoding.UTF_8
-                ? inUtf8(body, start, size)
-                : tree(() -> READER.readTree(decoded(encoding, body, start, size)));
-        // The parser also reads characters that are written with more bytes than they need.
-        if (encoding == TextEncoding.UTF_8 && !TextEncoding.isUtf8(body, start, length)) {
-            throw malformed(encoding);
-        }
+        JsonNode node = isPlain(body, start, length)
+                ? tree(() -> READER.readTree(body, start, length))
+                : tree(() -> READER.readTree(decoded(Arrays.copyOfRange(body, start, start + length))));
         cutText(node).ifPresent(pointer -> {
             throw Problem.field(
                     pointer,
@@ -79,26 +73,21 @@ public final class JsonReader {
         return node;
     }
 
-    /** Within a name the parser takes the bytes of other encodings for what they are not, and then misses the end of the name. */
-    private static JsonNode inUtf8(byte[] body, int start, int length) {
-        try {
-            return tree(() -> READER.readTree(body, start, length));
-        } catch (Problem malformed) {
-            boolean isSaid = malformed.detail().contains("UTF-8");
-            throw isSaid || TextEncoding.isUtf8(body, start, length) ? malformed : malformed(TextEncoding.UTF_8);
+    /** Whether decoding would change nothing, as for nearly every body. The parser then reads the bytes, which saves copying them. */
+    private static boolean isPlain(byte[] body, int start, int length) {
+        for (int i = start; i < start + length; i++) {
+            if (body[i] == 0) {
+                return false;
+            }
         }
+        return (length == 0 || body[start] > 0) && TextEncoding.isUtf8(body, start, length);
     }
 
-    private static String decoded(TextEncoding encoding, byte[] body, int start, int length) {
-        try {
-            return encoding.decode(body, start, length);
-        } catch (CharacterCodingException malformed) {
-            throw malformed(encoding);
-        }
-    }
-
-    private static Problem malformed(TextEncoding encoding) {
-        return Problem.of(ProblemType.MALFORMED_JSON, "The body is not well-formed " + encoding.charsetName() + ".");
+    private static String decoded(byte[] body) {
+        return UserText.decode(
+                "the body",
+                body,
+                cause -> Problem.of(ProblemType.MALFORMED_JSON, "The JSON cannot be read: " + cause + "."));
     }
 
     private interface Parsing {
@@ -159,8 +148,7 @@ public final class JsonReader {
         if (token.matches()) {
             return token.group(1) + " is not a JSON value" + where + "; a string needs double quotes.";
         }
-        String remedy = what.startsWith("Invalid UTF-8") ? "; the text must be saved as UTF-8." : ".";
-        return (what.endsWith(".") ? what.substring(0, what.length() - 1) : what) + where + remedy;
+        return (what.endsWith(".") ? what.substring(0, what.length() - 1) : what) + where + ".";
     }
 
     /** The JSON pointer to a field of an object that has a pointer. */
@@ -198,12 +186,7 @@ public final class JsonReader {
     static Bytes written(Bytes content, int bytesMax) {
         readValue(content);
         byte[] bytes = content.unsafeArray();
-        TextEncoding encoding = TextEncoding.ofJson(bytes, 0, bytes.length);
-        if (encoding != TextEncoding.UTF_8) {
-            return limited(Bytes.utf8(decoded(encoding, bytes, 0, bytes.length)), bytesMax);
-        }
-        int mark = encoding.markBytes(bytes, 0, bytes.length);
-        return mark == 0 ? content : Bytes.copyOf(bytes, mark, bytes.length - mark);
+        return isPlain(bytes, 0, bytes.length) ? content : limited(Bytes.utf8(decoded(bytes)), bytesMax);
     }
 
     /** Reads a body that may be a string, whose quotes are easily forgotten or removed by a shell. */

@@ -82,7 +82,7 @@ class TextBodiesTest {
     void everyResourceReadsTheSameTextsAndRefusesTheSame(String method, String path, String body, String field) {
         String whole = body.replace("§", WORD);
         int expected = server.send(method, path, encoded(whole, "UTF-8")).status() / 100;
-        for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE")) {
+        for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE")) {
             String fresh = path.replace("text", "text-" + charset);
             HttpReply marked = server.send(method, fresh, encoded("\ufeff" + whole, charset));
             assertEquals(expected, marked.status() / 100, () -> charset + " " + marked);
@@ -92,14 +92,16 @@ class TextBodiesTest {
         assertEquals(400, cut.status(), cut::toString);
         assertEquals("malformed-field", cut.problem(), cut::toString);
         assertEquals(field, cut.json().get("field").asText());
-        HttpReply legacy = server.send(method, path, encoded(body.replace("§", "gr\u00fcn"), "ISO-8859-1"));
-        assertEquals(400, legacy.status(), legacy::toString);
-        assertTrue(legacy.json().get("detail").asText().contains("UTF-8"), legacy::toString);
+        for (String charset : List.of("ISO-8859-1", "UTF-16LE", "UTF-32BE")) {
+            HttpReply other = server.send(method, path, encoded(body.replace("§", "gr\u00fcn"), charset));
+            assertEquals(400, other.status(), other::toString);
+            assertTrue(other.json().get("detail").asText().endsWith("as UTF-8."), other::toString);
+        }
         assertEquals(before, server.revision());
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void aConfigurationValueIsStoredAsUtf8WithoutAMark(String charset) {
         String json = "{\"a\": \"" + WORD + "\"}\r\n";
         String path = "/v1/config/encoded/" + charset;
@@ -169,9 +171,11 @@ class TextBodiesTest {
 
         String classic = server.post("/v1/bulk", put + "\r" + put + "\r").body();
         assertTrue(classic.contains("carriage return") && classic.contains("\"applied\":0"), classic);
-        String wide = server.send("POST", "/v1/bulk", encoded(put + "\r\n" + put, "UTF-16LE"))
-                .body();
-        assertTrue(wide.contains("looks like UTF-16") && wide.contains("\"applied\":0"), wide);
+        for (String mark : List.of("", "\ufeff")) {
+            String wide = server.send("POST", "/v1/bulk", encoded(mark + put + "\r\n" + put, "UTF-16LE"))
+                    .body();
+            assertTrue(wide.contains("must be UTF-8") && wide.contains("\"applied\":0"), wide);
+        }
     }
 
     @Test

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class JsonReaderTest {
-    private static final List<String> CHARSETS = List.of("UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE");
+    private static final List<String> CHARSETS = List.of("UTF-8", "UTF-16LE", "UTF-16BE");
 
     private static final List<String> PIECES = List.of(
             "a",
@@ -50,6 +50,12 @@ class JsonReaderTest {
         };
     }
 
+    private static byte[] saved(String json, SplittableRandom random) {
+        String charset = CHARSETS.get(random.nextInt(CHARSETS.size()));
+        String mark = charset.equals("UTF-8") && random.nextBoolean() ? "" : "\ufeff";
+        return (mark + json).getBytes(Charset.forName(charset));
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void everyEncodingIsReadAlike(long seed) {
@@ -57,10 +63,9 @@ class JsonReaderTest {
         for (int round = 0; round < 1_000; round++) {
             String json = json(random);
             JsonNode expected = JsonReader.read(Bytes.utf8(json));
-            Charset charset = Charset.forName(CHARSETS.get(random.nextInt(CHARSETS.size())));
-            Bytes body = Bytes.wrap((random.nextBoolean() ? "\ufeff" + json : json).getBytes(charset));
-            assertEquals(expected, JsonReader.read(body), () -> charset + " " + json);
-            assertEquals(json, JsonReader.written(body, 1_000).utf8(), charset::toString);
+            Bytes body = Bytes.wrap(saved(json, random));
+            assertEquals(expected, JsonReader.read(body), json);
+            assertEquals(json, JsonReader.written(body, 1_000).utf8());
         }
     }
 
@@ -71,7 +76,7 @@ class JsonReaderTest {
         SplittableRandom random = new SplittableRandom(seed);
         int read = 0;
         for (int round = 0; round < 1_500; round++) {
-            byte[] body = json(random).getBytes(Charset.forName(CHARSETS.get(random.nextInt(CHARSETS.size()))));
+            byte[] body = saved(json(random), random);
             for (int i = random.nextInt(1, 3); i > 0; i--) {
                 body[random.nextInt(body.length)] = (byte) random.nextInt();
             }
@@ -102,8 +107,8 @@ class JsonReaderTest {
     @CsvSource(delimiter = '|', textBlock = """
         [NaN]      | Non-standard token 'NaN' (line 1, column 5).
         [/*a*/ 1]  | Unexpected character ('/' (code 47)): maybe a (non-standard) comment? (line 1, column 2).
-        {"gr\u00f6\u00dfe":1} | Invalid UTF-8: incomplete multi-byte sequence in field name (line 1, column 9); the text must be saved as UTF-8.
-        ["gr\u00fcn"] | Invalid UTF-8 start byte 0xfc (line 1, column 6); the text must be saved as UTF-8.
+        {"gr\u00f6\u00dfe":1} | The JSON cannot be read: line 1 of the body is not UTF-8; save the file as UTF-8.
+        ["gr\u00fcn"] | The JSON cannot be read: line 1 of the body is not UTF-8; save the file as UTF-8.
         """)
     void theReasonIsForWhoWroteTheText(String json, String reason) {
         Bytes body = Bytes.wrap(json.getBytes(StandardCharsets.ISO_8859_1));
@@ -140,7 +145,7 @@ class JsonReaderTest {
 
     @Test
     void aValueThatIsTooLargeAsUtf8IsRefused() {
-        Bytes body = Bytes.wrap(("\"" + "\u4e2d".repeat(400) + "\"").getBytes(StandardCharsets.UTF_16LE));
+        Bytes body = Bytes.wrap(("\"" + "\u4e2d".repeat(400) + "\"").getBytes(StandardCharsets.UTF_16));
         assertEquals(
                 ProblemType.BODY_TOO_LARGE,
                 assertThrows(Problem.class, () -> JsonReader.written(body, 1_000))

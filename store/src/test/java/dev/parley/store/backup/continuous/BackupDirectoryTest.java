@@ -54,7 +54,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class BackupDirectoryTest {
     private static final long HOUR = 3_600_000;
     private static final UUID LOG = new UUID(7, 7);
-    private static final Optional<ArchiveKey> KEY = ArchiveKey.parse(new byte[32]);
+    private static final Optional<ArchiveKey> KEY = ArchiveKey.ofBytes(new byte[32]);
 
     @TempDir
     Path directory;

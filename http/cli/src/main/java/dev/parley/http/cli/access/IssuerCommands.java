@@ -2,6 +2,7 @@ package dev.parley.http.cli.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.coordination.text.UserText;
 import dev.parley.http.cli.shared.client.AccessFile;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
@@ -13,8 +14,6 @@ import dev.parley.http.cli.shared.terminal.FileFailure;
 import dev.parley.http.cli.shared.terminal.OneLine;
 import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.message.Percent;
-import dev.parley.http.node.config.ConfigException;
-import dev.parley.http.node.config.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -193,9 +192,7 @@ public final class IssuerCommands {
                     throw new CommandFailure(
                             ExitCode.USAGE, file + " exceeds the size limit of " + FILE_BYTES_MAX + " bytes");
                 }
-                return TextFile.decode(file.toString(), content);
-            } catch (ConfigException otherEncoding) {
-                throw new CommandFailure(ExitCode.USAGE, String.valueOf(otherEncoding.getMessage()));
+                return UserText.decode(file.toString(), content, cause -> new CommandFailure(ExitCode.USAGE, cause));
             } catch (IOException failure) {
                 throw new CommandFailure(ExitCode.FAILED, FileFailure.sentence(failure));
             }

@@ -1,9 +1,10 @@
 package dev.parley.http.cli.cert;
 
+import dev.parley.coordination.text.UserText;
 import dev.parley.coordination.tls.CredentialFiles;
 import dev.parley.coordination.tls.Credentials;
 import dev.parley.coordination.tls.NodeCertificates;
-import dev.parley.http.node.config.TextFile;
+import dev.parley.http.node.config.ConfigException;
 import dev.parley.http.node.directory.NodeIdentity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -162,7 +163,7 @@ final class ClusterFolder {
         if (!Files.exists(file)) {
             NodeIdentity.replace(file, content.get());
         }
-        return TextFile.decode(file.toString(), Files.readAllBytes(file));
+        return UserText.read(file, ConfigException::new);
     }
 
     private static Path directory(Path path) throws IOException {

@@ -162,6 +162,6 @@ public final class ConfigSetCommand extends AskingCommand {
                     this, terminal, LayerPath.split(path).map(LayerPath::layer).orElse(""));
             return EntryChange.quoted(sealing.json().path("sealed").asText());
         }
-        return isString ? TypedText.asJson(this, 1, json) : content(1, json);
+        return isString ? TypedText.asJson(this, 1, json) : TypedText.json(this, 1, json);
     }
 }

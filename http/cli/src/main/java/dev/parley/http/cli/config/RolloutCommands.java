@@ -131,8 +131,8 @@ final class RolloutCommands {
         @Override
         public void run() {
             change.isStaged(); // reports malformed stages before standard input is read
-            var entry =
-                    new EntryChange(this, change, path, isString ? TypedText.asJson(this, 1, json) : content(1, json));
+            var entry = new EntryChange(
+                    this, change, path, isString ? TypedText.asJson(this, 1, json) : TypedText.json(this, 1, json));
             change.printResult(
                     this,
                     entry.make(

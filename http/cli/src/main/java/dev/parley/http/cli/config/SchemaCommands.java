@@ -57,6 +57,7 @@ public final class SchemaCommands {
 
         @Override
         public void run() {
+            byte[] json = TypedText.json(this, 1, schema);
             try {
                 if (change.isReview()) {
                     ObjectNode edit = Endpoint.JSON
@@ -65,15 +66,11 @@ public final class SchemaCommands {
                             .put("force", force);
                     change.requestReview(
                             this,
-                            edit.set(
-                                    "schema",
-                                    ChangeOptions.entry(prefix, content(1, schema))
-                                            .get("value")));
+                            edit.set("schema", ChangeOptions.entry(prefix, json).get("value")));
                     return;
                 }
                 NodeAnswer response = change.send(
-                        PrefixSchemas.url(prefix) + (force ? "?force=true" : ""),
-                        url -> ask("PUT", url, content(1, schema), JSON));
+                        PrefixSchemas.url(prefix) + (force ? "?force=true" : ""), url -> ask("PUT", url, json, JSON));
                 print(response, response.json().path("revision").asText());
                 report("attached the schema to " + prefix);
             } catch (CommandFailure failure) {

@@ -1,14 +1,14 @@
 package dev.parley.http.cli.config;
 
+import dev.parley.coordination.text.UserText;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.DoubtfulValue;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
-import dev.parley.store.data.TextEncoding;
-import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** Reads a text value from standard input or from a redirected file, however an editor or a shell has saved it. */
+/** Reads a value from standard input or from a redirected file, however an editor or a shell has saved it. */
 final class TypedText {
     private TypedText() {}
 
@@ -20,17 +20,21 @@ final class TypedText {
         return EntryChange.quoted(text);
     }
 
-    /** Drops the byte order mark, and the line end of a single line. Several lines keep theirs, which a private key needs. */
+    /** The JSON value of a command in UTF-8, which is the positional argument or else standard input. */
+    static byte[] json(AskingCommand command, int position, String argument) {
+        return UserText.decode(
+                        "standard input",
+                        command.content(position, argument),
+                        cause -> new CommandFailure(ExitCode.USAGE, cause))
+                .getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Drops the line end of a single line. Several lines keep theirs, which a private key needs. */
     static String decode(byte[] input) {
-        TextEncoding encoding = TextEncoding.ofJson(input, 0, input.length);
-        try {
-            String text = encoding.decode(input, 0, input.length);
-            return text.stripTrailing().contains("\n") ? text : text.replaceFirst("\\r?\\n\\z", "");
-        } catch (CharacterCodingException malformed) {
-            throw new CommandFailure(
-                    ExitCode.USAGE,
-                    "standard input is not well-formed " + encoding.charsetName()
-                            + "; encode binary data with base64 first");
-        }
+        String text = UserText.decode(
+                "standard input",
+                input,
+                cause -> new CommandFailure(ExitCode.USAGE, cause + ", or encode binary data with base64 first"));
+        return text.stripTrailing().contains("\n") ? text : text.replaceFirst("\\r?\\n\\z", "");
     }
 }

@@ -12,7 +12,7 @@ import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FileFailure;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
@@ -36,8 +36,8 @@ public final class KeyLoadCommand extends AskingCommand {
     @Override
     public void run() {
         long finishedLines = 0;
-        try (InputStream stream = input.open(terminal, "JSON lines")) {
-            var batches = new LineBatches(stream);
+        try (Reader text = input.openText(terminal, "JSON lines")) {
+            var batches = new LineBatches(text);
             for (byte[] batch = batches.next(); batch.length > 0; batch = batches.next()) {
                 if (finishedLines == 0) {
                     refuseOtherExports(batch);

@@ -1,6 +1,7 @@
 package dev.parley.http.cli.kv;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.coordination.text.UserText;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.output.KeyValueLines;
@@ -8,10 +9,8 @@ import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FileFailure;
 import dev.parley.http.cli.shared.terminal.VerdictCommand;
-import dev.parley.store.data.TextEncoding;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IExitCodeGenerator;
@@ -70,10 +69,11 @@ public final class TxnCommand extends AskingCommand implements IExitCodeGenerato
                         ExitCode.USAGE,
                         "the transaction exceeds the size limit of 8 MiB; use parley kv load for bulk data");
             }
-            return TextEncoding.ofJson(bytes, 0, bytes.length).decode(bytes, 0, bytes.length);
-        } catch (CharacterCodingException malformed) {
-            throw new CommandFailure(
-                    ExitCode.USAGE, "the transaction is not UTF-8 text; write binary values as JSON with value_base64");
+            return UserText.decode(
+                    input.name(),
+                    bytes,
+                    cause -> new CommandFailure(
+                            ExitCode.USAGE, cause + ", and write binary values as JSON with value_base64"));
         } catch (IOException unreadable) {
             throw FileFailure.of(unreadable);
         }

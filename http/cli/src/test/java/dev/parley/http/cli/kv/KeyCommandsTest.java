@@ -101,6 +101,43 @@ final class KeyCommandsTest {
     }
 
     @Test
+    void aLoadTakesWhatPowerShellSaves(@TempDir Path directory) throws IOException {
+        // Both bytes of U+0A0A are those of a line feed.
+        String text = "\uFEFF" + put("wide/a", "größe\u0a0a😀") + put("wide/b", "2");
+        Path file = Files.writeString(directory.resolve("keys"), text.replace("\n", "\r\n"), StandardCharsets.UTF_16LE);
+
+        assertEquals("2 applied, 0 refused\n", printed("kv load " + file));
+        assertEquals("größe\u0a0a😀", printed("kv get wide/a"));
+    }
+
+    @Test
+    void aStrayByteAfterTheFirstBatchRefusesAFileAndStopsAPipe(@TempDir Path directory) throws IOException {
+        byte[] content = (put("stray/a", "1") + "\n".repeat(10_000) + " ".repeat(100_000) + put("stray/b", "ä"))
+                .getBytes(StandardCharsets.ISO_8859_1);
+        Path file = Files.write(directory.resolve("keys"), content);
+        long before = server.revision();
+
+        run("kv load " + file, "").assertFails(ExitCode.FAILED, file + " is not UTF-8; save the file as UTF-8");
+        assertEquals(before, server.revision());
+
+        new CommandRun(server.port(), "kv load", content)
+                .assertFails(ExitCode.FAILED, "as UTF-8; of the first 10000 lines: 1 applied");
+        assertEquals("stray/a\n", printed("kv ls stray/"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kv load", "kv txn", "config set a", "config set a --string", "config schema set a/"})
+    void textWithNulsChangesNothing(String command) {
+        long before = server.revision();
+        var refused = new CommandRun(server.port(), command, put("nul", "1").getBytes(StandardCharsets.UTF_16LE));
+
+        refused.assertFails(
+                command.equals("kv load") ? ExitCode.FAILED : ExitCode.USAGE,
+                "standard input contains a NUL character");
+        assertEquals(before, server.revision());
+    }
+
+    @Test
     void aLineThatIsTooLongIsRefusedAndTheLoadContinues() {
         run("kv load", put("long/a", "x".repeat(10 << 20)) + put("long/b", "2"))
                 .assertFails(ExitCode.FAILED, "line 1: A line must be at most");

@@ -1,5 +1,6 @@
 package dev.parley.http.node.config;
 
+import dev.parley.coordination.text.UserText;
 import dev.parley.http.api.access.TokenSecret;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ final class InitialAdminSettings {
     private static TokenSecret read(ConfigSources sources, Path file) {
         Matcher line;
         try {
-            line = ACCESS_FILE.matcher(TextFile.read(file).strip());
+            line = ACCESS_FILE.matcher(UserText.read(file, ConfigException::new).strip());
         } catch (IOException unreadable) {
             throw sources.broken(Setting.ACCESS_INITIAL_ADMIN_FILE, "a readable file");
         }

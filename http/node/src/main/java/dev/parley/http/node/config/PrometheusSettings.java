@@ -1,6 +1,7 @@
 package dev.parley.http.node.config;
 
 import dev.parley.coordination.outgoing.TrustedCas;
+import dev.parley.coordination.text.UserText;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -113,7 +114,7 @@ public record PrometheusSettings(
 
     private String readSecret(Path file) {
         try {
-            return TextFile.read(file)
+            return UserText.read(file, ConfigException::new)
                     .lines()
                     .findFirst()
                     .map(String::strip)

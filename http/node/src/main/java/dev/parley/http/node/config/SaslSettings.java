@@ -1,5 +1,6 @@
 package dev.parley.http.node.config;
 
+import dev.parley.coordination.text.UserText;
 import dev.parley.coordination.zookeeper.connection.SaslAccount;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +41,7 @@ final class SaslSettings {
 
     private static String passwordIn(Path file, ConfigSources sources) {
         try {
-            return TextFile.read(file)
+            return UserText.read(file, ConfigException::new)
                     .lines()
                     .findFirst()
                     .filter(line -> !line.isBlank())

@@ -2,6 +2,7 @@ package dev.parley.http.node.config;
 
 import dev.parley.coordination.secret.SealingFailure;
 import dev.parley.coordination.secret.SealingKeys;
+import dev.parley.coordination.text.UserText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -16,7 +17,9 @@ final class SealingSettings {
             return SealingKeys.NONE;
         }
         try {
-            return SealingKeys.parse(TextFile.read(Path.of(file.get())).lines().toList());
+            return SealingKeys.parse(UserText.read(Path.of(file.get()), ConfigException::new)
+                    .lines()
+                    .toList());
         } catch (IOException unreadable) {
             throw sources.broken(Setting.CONFIG_KEY_FILE, "a readable file");
         } catch (SealingFailure malformed) {

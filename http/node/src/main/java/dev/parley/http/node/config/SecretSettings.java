@@ -1,5 +1,6 @@
 package dev.parley.http.node.config;
 
+import dev.parley.coordination.text.UserText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,7 +37,10 @@ final class SecretSettings {
     /** The lines of a file that begins with a secret. */
     private static List<String> read(ConfigSources sources, Setting setting, Path file) {
         try {
-            List<String> lines = TextFile.read(file).lines().map(String::strip).toList();
+            List<String> lines = UserText.read(file, ConfigException::new)
+                    .lines()
+                    .map(String::strip)
+                    .toList();
             if (lines.isEmpty() || !SettingType.SECRET.admits(lines.getFirst())) {
                 throw sources.broken(setting, "a file whose first line is " + SettingType.SECRET.rule);
             }

@@ -1,5 +1,6 @@
 package dev.parley.http.node.config;
 
+import dev.parley.coordination.text.UserText;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -47,7 +48,7 @@ final class YamlSettings {
 
     static Map<String, List<String>> read(Path file) {
         try {
-            String text = TextFile.read(file);
+            String text = UserText.read(file, ConfigException::new);
             if (text.isBlank() && Files.isRegularFile(file)) {
                 throw new ConfigException(
                         "the configuration file " + file + " is empty; omit --config to use the defaults");

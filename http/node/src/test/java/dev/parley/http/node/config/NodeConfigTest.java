@@ -146,15 +146,12 @@ final class NodeConfigTest {
     @Test
     void filesAreReadInTheEncodingsThatEditorsWrite() throws IOException {
         String text = "# é\nhttp:\n  port: 1234\n";
-        for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE")) {
+        for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE")) {
             Path file =
                     Files.write(directory.resolve("node.yaml"), ("\ufeff" + text).getBytes(Charset.forName(charset)));
             assertEquals(
                     1234, NodeConfig.from(new ConfigSources().file(file)).http().port(), charset);
         }
-        Path file = Files.write(directory.resolve("node.yaml"), text.getBytes(StandardCharsets.UTF_16LE));
-        assertEquals(
-                1234, NodeConfig.from(new ConfigSources().file(file)).http().port());
     }
 
     @ParameterizedTest

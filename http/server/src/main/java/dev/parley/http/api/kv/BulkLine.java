@@ -29,7 +29,7 @@ public final class BulkLine {
 
     /** Whether there is nothing on the line but blanks, as at the end of a file that was edited. */
     static boolean isBlank(byte[] bytes, int start, int length) {
-        for (int i = start + TextEncoding.UTF_8.markBytes(bytes, start, length); i < start + length; i++) {
+        for (int i = start; i < start + length; i++) {
             if (bytes[i] != ' ' && bytes[i] != '\t') {
                 return false;
             }
@@ -39,15 +39,17 @@ public final class BulkLine {
 
     /** @throws Problem when the line is malformed */
     static Command read(byte[] bytes, int start, int length) {
-        // Lines are told apart by a byte, which may be a part of a character in other encodings.
-        if (TextEncoding.ofJson(bytes, start, length) != TextEncoding.UTF_8) {
+        return PlainLine.read(bytes, start, length).orElseGet(() -> parse(bytes, start, length));
+    }
+
+    private static Command parse(byte[] bytes, int start, int length) {
+        // Lines are split at a byte, which may be a part of a character in other encodings.
+        if (!TextEncoding.isUtf8(bytes, start, length) || contains(bytes, start, length, '\0')) {
             throw Problem.of(
                     ProblemType.MALFORMED_JSON,
-                    "The input looks like UTF-16 or UTF-32; the lines of a bulk load must be UTF-8.");
+                    "The lines of a bulk load must be UTF-8 without NUL characters; save the file as UTF-8.");
         }
-        return PlainLine.read(bytes, start, length)
-                .or(() -> withEscapes(bytes, start, length))
-                .orElseGet(() -> whole(bytes, start, length));
+        return withEscapes(bytes, start, length).orElseGet(() -> whole(bytes, start, length));
     }
 
     private static Command whole(byte[] bytes, int start, int length) {
@@ -57,7 +59,7 @@ public final class BulkLine {
             if (problem.type() != ProblemType.MALFORMED_JSON) {
                 throw problem;
             }
-            String rule = hasCarriageReturn(bytes, start, length)
+            String rule = contains(bytes, start, length, '\r')
                     ? "Lines must end with a line feed; a carriage return alone does not end them."
                     : "Each line must be one JSON object.";
             String more = problem.detail().startsWith("The body must be") ? "" : " " + problem.detail();
@@ -65,9 +67,9 @@ public final class BulkLine {
         }
     }
 
-    private static boolean hasCarriageReturn(byte[] bytes, int start, int length) {
+    private static boolean contains(byte[] bytes, int start, int length, char ascii) {
         for (int i = start; i < start + length; i++) {
-            if (bytes[i] == '\r') {
+            if (bytes[i] == ascii) {
                 return true;
             }
         }
@@ -131,9 +133,6 @@ public final class BulkLine {
 
     /** A put of text, without a tree. Empty for all others, good or bad. */
     private static Optional<Command> withEscapes(byte[] bytes, int start, int length) {
-        if (!TextEncoding.isUtf8(bytes, start, length)) {
-            return Optional.empty();
-        }
         try (JsonParser json = JsonReader.FACTORY.createParser(bytes, start, length)) {
             boolean put = json.nextToken() == JsonToken.START_OBJECT
                     && "put".equals(json.nextFieldName())

@@ -1,7 +1,8 @@
 package dev.parley.http.cli.config.files;
 
+import dev.parley.coordination.text.UserText;
 import dev.parley.http.cli.config.files.format.FileFormat;
-import dev.parley.http.node.config.TextFile;
+import dev.parley.http.node.config.ConfigException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.List;
@@ -29,7 +30,7 @@ final class NacosLists {
                 || INDEX_FILES.stream().map(file.directory()::resolveSibling).noneMatch(Files::exists)) {
             return file;
         }
-        String text = TextFile.decode(file.name(), file.content());
+        String text = UserText.decode(file.name(), file.content(), ConfigException::new);
         if (!LIST_START.matcher(text).lookingAt()) {
             return file;
         }

@@ -1,6 +1,6 @@
 package dev.parley.http.cli.moving.consul;
 
-import java.nio.charset.StandardCharsets;
+import dev.parley.coordination.text.UserText;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -37,8 +37,7 @@ final class ConsulDocuments {
     }
 
     private static List<String> firstLines(ConsulEntry entry) {
-        return new String(entry.value(), StandardCharsets.UTF_8)
-                .replace("\ufeff", "")
+        return UserText.head(entry.value(), entry.value().length)
                 .lines()
                 .map(String::strip)
                 .filter(line -> !line.isEmpty() && !line.startsWith("#") && !line.startsWith("!"))

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
+import dev.parley.coordination.text.UserText;
 import dev.parley.http.cli.config.files.format.ApparentFormat;
 import dev.parley.http.node.config.ConfigException;
 import dev.parley.store.data.Key;
@@ -14,10 +15,7 @@ import dev.parley.store.data.Limits;
 import dev.parley.store.data.TextEncoding;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.PushbackInputStream;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -88,14 +86,9 @@ final class ConsulExportReader {
             throw new ConfigException(file + ": expected the output of consul kv export, but "
                     + other.get().explanation());
         }
-        TextEncoding encoding = TextEncoding.ofJson(head, 0, head.length);
-        int mark = encoding.markBytes(head, 0, head.length);
         var whole = new PushbackInputStream(input, ApparentFormat.HEAD_BYTES);
-        whole.unread(head, mark, head.length - mark);
-        // Unlike a charset, a decoder reports malformed input instead of replacing it.
-        var text = new InputStreamReader(
-                whole, Charset.forName(encoding.charsetName()).newDecoder());
-        try (JsonParser parser = JSON.createParser(text)) {
+        whole.unread(head);
+        try (JsonParser parser = JSON.createParser(UserText.open(file, whole))) {
             try {
                 readLists(parser);
             } catch (StreamConstraintsException tooLong) {
@@ -104,9 +97,8 @@ final class ConsulExportReader {
                 throw error(
                         parser, number == 0 ? NO_LIST : "the JSON is malformed or cut off in or after entry " + number);
             }
-        } catch (CharacterCodingException malformed) {
-            throw new ConfigException(
-                    file + ": the text is not " + encoding.charsetName() + "; save the file as UTF-8");
+        } catch (UserText.Undecodable undecodable) {
+            throw new ConfigException(String.valueOf(undecodable.getMessage()));
         }
         return withoutRepetitions();
     }

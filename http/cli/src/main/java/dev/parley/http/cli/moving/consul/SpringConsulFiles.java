@@ -221,10 +221,13 @@ final class SpringConsulFiles {
     }
 
     private static String text(ConsulEntry entry) {
-        if (!TextEncoding.isUtf8(entry.value())) {
-            throw error(entry, "the value is not UTF-8, and configuration must be text; remove the entry");
+        String text = new String(entry.value(), StandardCharsets.UTF_8);
+        if (!TextEncoding.isUtf8(entry.value()) || text.contains("\0")) {
+            throw error(
+                    entry,
+                    "the value is not UTF-8 or contains a NUL character, and configuration must be text; remove the entry");
         }
-        return new String(entry.value(), StandardCharsets.UTF_8);
+        return text;
     }
 
     private static ConfigException error(ConsulEntry entry, String cause) {

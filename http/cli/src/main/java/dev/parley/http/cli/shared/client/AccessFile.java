@@ -1,11 +1,10 @@
 package dev.parley.http.cli.shared.client;
 
+import dev.parley.coordination.text.UserText;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FileFailure;
 import dev.parley.http.cli.shared.terminal.OwnerOnlyFile;
-import dev.parley.http.node.config.ConfigException;
-import dev.parley.http.node.config.TextFile;
 import dev.parley.http.oidc.Jwt;
 import dev.parley.store.storage.DurableDirectories;
 import java.io.IOException;
@@ -81,14 +80,15 @@ public final class AccessFile {
 
     public static String firstLine(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
-            return TextFile.decode(file.toString(), in.readNBytes(BYTES_MAX))
+            return UserText.decode(
+                            file.toString(),
+                            in.readNBytes(BYTES_MAX),
+                            cause -> new CommandFailure(ExitCode.USAGE, cause))
                     .strip()
                     .lines()
                     .findFirst()
                     .orElse("")
                     .strip();
-        } catch (ConfigException otherEncoding) {
-            throw new CommandFailure(ExitCode.USAGE, String.valueOf(otherEncoding.getMessage()));
         } catch (IOException failure) {
             throw new CommandFailure(ExitCode.FAILED, FileFailure.sentence(failure));
         }

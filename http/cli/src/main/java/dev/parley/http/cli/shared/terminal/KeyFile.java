@@ -1,5 +1,6 @@
 package dev.parley.http.cli.shared.terminal;
 
+import dev.parley.coordination.text.UserText;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.store.backup.ArchiveFile;
 import dev.parley.store.backup.ArchiveKey;
@@ -24,13 +25,21 @@ public final class KeyFile {
             return Optional.empty();
         }
         try {
-            return Optional.of(ArchiveKey.parse(Files.readAllBytes(Path.of(file)))
-                    .orElseThrow(() -> new StartFailure("the key in " + file
-                            + " must be 32 random bytes in base64 or hexadecimal; to generate a key, run: openssl"
-                            + " rand -base64 32")));
+            byte[] content = Files.readAllBytes(Path.of(file));
+            return Optional.of(ArchiveKey.ofBytes(content)
+                    .or(() -> ArchiveKey.parse(UserText.decode(file, content, this::noKey)))
+                    .orElseThrow(() -> new StartFailure(rule() + "; to generate a key, run: openssl rand -base64 32")));
         } catch (IOException unreadable) {
             throw new StartFailure("the key file " + file + " cannot be read (" + unreadable + ")", unreadable);
         }
+    }
+
+    private StartFailure noKey(String cause) {
+        return new StartFailure(rule() + ", but " + cause);
+    }
+
+    private String rule() {
+        return "the key in " + file + " must be 32 random bytes in base64 or hexadecimal";
     }
 
     /** @throws StartFailure when the key is missing, or not needed */

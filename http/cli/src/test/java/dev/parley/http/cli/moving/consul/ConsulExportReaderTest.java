@@ -30,7 +30,7 @@ final class ConsulExportReaderTest {
     private static final long SEED = Long.getLong("seed", 1);
     private static final List<String> KEY_PARTS =
             List.of("a", "b", "/", ",", " ", "é", "😀", "\"", "\\", "<", "\n", "{", "]", "//", "#", "\"lineNum\":");
-    private static final List<String> CHARSETS = List.of("UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE");
+    private static final List<String> CHARSETS = List.of("UTF-8", "UTF-16LE", "UTF-16BE");
     private static final List<String> FLAGS = List.of("0", "0", "42", "18446744073709551615");
 
     /** @param expected for each key, its value in hexadecimal and whether it has flags */
@@ -83,8 +83,10 @@ final class ConsulExportReaderTest {
             Collections.shuffle(fields, random);
             entries.add("{" + space + String.join("," + space, fields) + space + "}");
         }
-        String text = (random.nextBoolean() ? "\ufeff" : "") + space + "[" + String.join("," + space, entries) + "]";
-        return new Sample(text.getBytes(Charset.forName(pick(CHARSETS, random))), expected);
+        String charset = pick(CHARSETS, random);
+        String mark = charset.equals("UTF-8") && random.nextBoolean() ? "" : "\ufeff";
+        String text = mark + space + "[" + String.join("," + space, entries) + "]";
+        return new Sample(text.getBytes(Charset.forName(charset)), expected);
     }
 
     @Test
@@ -101,8 +103,7 @@ final class ConsulExportReaderTest {
         var random = new Random(SEED);
         for (int i = 0; i < 1_000; i++) {
             byte[] file = sample(random).file();
-            // The last bytes of UTF-32 are zeros, without which a very short file is valid UTF-16.
-            byte[] cut = Arrays.copyOf(file, random.nextInt(Math.max(1, file.length - 3)));
+            byte[] cut = Arrays.copyOf(file, random.nextInt(file.length));
             assertThrows(ConfigException.class, () -> read(cut), "seed " + SEED + ", case " + i);
         }
     }
@@ -121,7 +122,7 @@ final class ConsulExportReaderTest {
             try {
                 read(file);
             } catch (ConfigException refused) {
-                assertTrue(String.valueOf(refused.getMessage()).matches("(?s)f[:,] .*"), refused::getMessage);
+                assertTrue(String.valueOf(refused.getMessage()).matches("(?s)f[:,]? .*"), refused::getMessage);
             }
         }
     }
@@ -153,8 +154,7 @@ final class ConsulExportReaderTest {
 
     @Test
     void aLegacyEncodingIsNotGuessed() {
-        assertEquals(
-                "f: the text is not UTF-8; save the file as UTF-8", refusal("[{\"key\":\"é\"}]".getBytes(ISO_8859_1)));
+        assertEquals("f is not UTF-8; save the file as UTF-8", refusal("[{\"key\":\"é\"}]".getBytes(ISO_8859_1)));
     }
 
     @Test

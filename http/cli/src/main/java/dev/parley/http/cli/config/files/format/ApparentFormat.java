@@ -1,7 +1,6 @@
 package dev.parley.http.cli.config.files.format;
 
-import dev.parley.store.data.TextEncoding;
-import java.nio.charset.Charset;
+import dev.parley.coordination.text.UserText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +24,10 @@ public enum ApparentFormat {
     ASSIGNMENTS("the file looks like properties or an env file");
 
     /** Only so much of a file is examined. */
-    public static final int HEAD_BYTES = 4096;
+    private static final int HEAD_CHARS = 4096;
+
+    /** Holds more than the examined characters in any encoding. */
+    public static final int HEAD_BYTES = 4 * HEAD_CHARS;
 
     private static final Pattern LIST_OF_OBJECTS = Pattern.compile("\\[\\s*\\{");
     private static final Pattern KEY_FIELD = Pattern.compile("\"[kK]ey\"\\s*:");
@@ -58,11 +60,7 @@ public enum ApparentFormat {
         if (startsWith(content, 'P', 'K', 3, 4) || startsWith(content, 0x1f, 0x8b)) {
             return Optional.of(ARCHIVE);
         }
-        int length = Math.min(content.length, HEAD_BYTES);
-        TextEncoding encoding = TextEncoding.ofJson(content, 0, length);
-        int mark = encoding.markBytes(content, 0, length);
-        List<String> lines =
-                significantLines(new String(content, mark, length - mark, Charset.forName(encoding.charsetName())));
+        List<String> lines = significantLines(UserText.head(content, HEAD_CHARS));
         return lines.isEmpty() ? Optional.empty() : of(lines);
     }
 

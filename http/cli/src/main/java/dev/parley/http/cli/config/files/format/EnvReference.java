@@ -1,6 +1,7 @@
 package dev.parley.http.cli.config.files.format;
 
-import dev.parley.http.node.config.TextFile;
+import dev.parley.coordination.text.UserText;
+import dev.parley.http.node.config.ConfigException;
 import java.util.List;
 
 /**
@@ -17,6 +18,7 @@ public record EnvReference(String key, String name, boolean isSetEarlier) {
                         .filter(ApparentFormat.APOLLO_EXPORT::equals)
                         .isPresent()
                 ? List.of()
-                : EnvFile.unexpandedIn(TextFile.decode(file, content), new Diagnostics(file, unused -> {}));
+                : EnvFile.unexpandedIn(
+                        UserText.decode(file, content, ConfigException::new), new Diagnostics(file, unused -> {}));
     }
 }

@@ -1,12 +1,10 @@
 package dev.parley.http.cli.config.files.format;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.coordination.text.UserText;
 import dev.parley.http.node.config.ConfigException;
 import dev.parley.http.node.config.InvisibleCharacters;
-import dev.parley.http.node.config.TextFile;
 import dev.parley.http.plan.FileValue;
-import dev.parley.store.data.TextEncoding;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
@@ -105,9 +103,7 @@ public enum FileFormat {
         if (content.length > BYTES_MAX) {
             throw diagnostics.error("the file is larger than " + (BYTES_MAX >> 20) + " MiB");
         }
-        String text = this == PROPERTIES && isLatin1(content)
-                ? new String(content, StandardCharsets.ISO_8859_1)
-                : TextFile.decode(diagnostics.file(), content);
+        String text = UserText.decode(diagnostics.file(), content, ConfigException::new);
         // Apollo exports a namespace of properties that has no items as an empty list.
         if (this == PROPERTIES && text.strip().equals("[]")) {
             return List.of();
@@ -173,12 +169,5 @@ public enum FileFormat {
                 diagnostics.warn(number, "a no-break space (U+00A0) is read as text, not as a space");
             }
         }
-    }
-
-    /** A file that announces a Unicode encoding must be valid in that encoding. */
-    private static boolean isLatin1(byte[] content) {
-        return TextEncoding.ofJson(content, 0, content.length) == TextEncoding.UTF_8
-                && TextEncoding.UTF_8.markBytes(content, 0, content.length) == 0
-                && !TextEncoding.isUtf8(content);
     }
 }

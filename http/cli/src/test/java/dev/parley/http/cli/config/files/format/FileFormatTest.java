@@ -1,6 +1,5 @@
 package dev.parley.http.cli.config.files.format;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -146,14 +146,14 @@ final class FileFormatTest {
         a.env        | k="ä;b";
         """)
     void encodingsAndLineEndsMakeNoDifference(String name, String lines) {
-        for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE")) {
-            for (String mark : List.of("", "\uFEFF")) {
-                for (String end : List.of("\n", "\r\n")) {
-                    byte[] content = (mark + lines.replace(";", end)).getBytes(Charset.forName(charset));
-                    assertEquals("[{\"k\":\"ä\\nb\"}]", parse(name, content), charset + mark.length() + end.length());
-                }
+        // Java's UTF-16 and x-UTF-16LE-BOM write a byte order mark.
+        for (String charset : List.of("UTF-8", "UTF-16", "x-UTF-16LE-BOM")) {
+            for (String end : List.of("\n", "\r\n")) {
+                byte[] content = lines.replace(";", end).getBytes(Charset.forName(charset));
+                assertEquals("[{\"k\":\"ä\\nb\"}]", parse(name, content), charset + end.length());
             }
         }
+        assertEquals("[{\"k\":\"ä\\nb\"}]", parse(name, "\uFEFF" + lines.replace(';', '\n')));
     }
 
     @Test
@@ -167,13 +167,15 @@ final class FileFormatTest {
                 warnings);
     }
 
-    @Test
-    void onlyPropertiesFallBackToLatin1() {
-        assertEquals("[{\"k\":\"ä\"}]", parse("a.properties", "k=ä".getBytes(ISO_8859_1)));
+    @ParameterizedTest
+    @EnumSource(FileFormat.class)
+    void oneStrayByteIsRefusedInEveryFormat(FileFormat format) {
+        String name = "a" + format.extension();
+        byte[] content = "k=ä\n# ?".getBytes(UTF_8);
+        content[content.length - 1] = (byte) 0xA9;
         assertEquals(
-                "line 2 of a.env is not UTF-8; save the file as UTF-8",
-                assertThrows(ConfigException.class, () -> parse("a.env", "\nk=ä\n".getBytes(ISO_8859_1)))
-                        .getMessage());
+                "line 2 of " + name + " is not UTF-8; save the file as UTF-8",
+                assertThrows(ConfigException.class, () -> parse(name, content)).getMessage());
     }
 
     static Stream<Arguments> badFiles() {

@@ -1,0 +1,5 @@
+/** Turns the files, standard input and request bodies that users hand in into text. */
+@NullMarked
+package dev.parley.coordination.text;
+
+import org.jspecify.annotations.NullMarked;
