@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 /**
  * Ports for nodes of tests. A node derives more ports from its own, so they cannot be left to the system. Test classes run in
  * up to four processes at a time, each of which takes its ports from a range of its own and none of them twice in a row.
+ * The ports from 11900 to 11999 are left to the recorded clusters of {@code ReleasedClusterTest}.
  */
 public final class TestPorts {
     private static final int FIRST = 10_100;

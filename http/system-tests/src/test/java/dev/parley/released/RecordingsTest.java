@@ -29,7 +29,7 @@ final class RecordingsTest {
     private static final List<Path> FOLDERS =
             List.of(Recordings.FOLDER, Path.of("../../consistency-tests").resolve(Recordings.FOLDER));
     private static final Set<String> NO_RECORDINGS =
-            Set.of("README.md", "SHA256SUMS", "corrections.txt", "make-fixture");
+            Set.of("README.md", "SHA256SUMS", "corrections.txt", "make-fixture", "make-cluster-fixture", "requests.sh");
 
     @ParameterizedTest
     @FieldSource("FOLDERS")

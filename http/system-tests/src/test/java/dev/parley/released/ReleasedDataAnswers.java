@@ -9,8 +9,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -64,12 +66,19 @@ final class ReleasedDataAnswers {
 
     /** The newest revision that the release had written. */
     long revision() {
+        return newest("root").orElseThrow().path("revision").asLong();
+    }
+
+    /** The release's {@code root} or {@code digest} at that revision, if it was asked for it. */
+    Optional<String> hash(String name) {
+        return newest(name).map(answer -> answer.path(name).asText());
+    }
+
+    private Optional<JsonNode> newest(String hash) {
         return exchanges.stream()
-                .filter(exchange -> exchange.path("request").asText().startsWith("GET /v1/digest?revision="))
-                .findFirst()
-                .orElseThrow()
-                .at("/answer/revision")
-                .asLong();
+                .filter(exchange -> exchange.path("request").asText().startsWith("GET /v1/" + hash + "?revision="))
+                .map(exchange -> exchange.path("answer"))
+                .max(Comparator.comparingLong(answer -> answer.path("revision").asLong()));
     }
 
     /** Waits until the process that the release ran has been placed anew and runs. */

@@ -103,7 +103,7 @@ record ReleasedDataFixture(Path folder) {
         return Stream.concat(Stream.of(arguments), Stream.concat(key, hosts)).toArray(String[]::new);
     }
 
-    /** Puts a copy of the data directory of a lone node there. */
+    /** Puts a copy of the data there: the directory of a lone node, or the directories and settings of a cluster. */
     void unpackData(Path target) {
         try (var zip = new ZipInputStream(Files.newInputStream(folder.resolve("data.zip")))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
