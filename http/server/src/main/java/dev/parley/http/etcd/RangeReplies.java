@@ -48,14 +48,17 @@ final class RangeReplies {
         });
     }
 
-    /** As in etcd, the header, the count and {@code more} are in the last message only. */
+    /**
+     * As in etcd, the header, the count and {@code more} are in the message with the last keys. Kubernetes relies on that, because it stops
+     * reading when its page is full.
+     */
     void rangeStream(StateView view, RangeRead read, EtcdExchange exchange) {
         try (PinnedView pinned = new PinnedView(replica, view, PinnedView.IDLE_MAX)) {
             RangeResponse counted = count(view, read);
-            boolean more = new StreamedRange(pinned, read, exchange.scope())
-                    .forEachBatch(batch ->
+            StreamedRange.LastBatch last = new StreamedRange(pinned, read, exchange.scope())
+                    .forEachBatchButLast(batch ->
                             exchange.send(chunk(RangeResponse.newBuilder().addAllKvs(batch))));
-            exchange.send(chunk(counted.toBuilder().setMore(more)));
+            exchange.send(chunk(counted.toBuilder().addAllKvs(last.keys()).setMore(last.more())));
         }
     }
 

@@ -60,20 +60,35 @@ final class StreamedRange {
      * @return whether the limit left out keys
      */
     boolean forEachBatch(Consumer<List<KeyValue>> consumer) {
+        LastBatch last = forEachBatchButLast(consumer);
+        if (!last.keys().isEmpty()) {
+            consumer.accept(last.keys());
+        }
+        return last.more();
+    }
+
+    /**
+     * @param keys empty only if the whole result is empty
+     * @param more whether the limit left out keys
+     */
+    record LastBatch(List<KeyValue> keys, boolean more) {}
+
+    /** As {@link #forEachBatch}, but returns the last batch instead of passing it to the consumer. */
+    LastBatch forEachBatchButLast(Consumer<List<KeyValue>> consumer) {
         if (read.content() == Content.COUNT || read.range().isEmpty()) {
-            return false;
+            return new LastBatch(List.of(), false);
         }
         Pass pass = new Pass();
-        while (!pass.isFinished) {
+        while (true) {
             if (scope.over().getAsBoolean()) {
                 throw EtcdFailure.stopped();
             }
             List<KeyValue> batch = pinned.read(pass::nextBatch);
-            if (!batch.isEmpty()) {
-                consumer.accept(batch);
+            if (pass.isFinished) {
+                return new LastBatch(batch, pass.hasMore);
             }
+            consumer.accept(batch);
         }
-        return pass.hasMore;
     }
 
     private RangeRead.Found sortedKeys(MapView view) {
@@ -99,17 +114,16 @@ final class StreamedRange {
         List<KeyValue> nextBatch(MapView view) {
             batch = new ArrayList<>();
             batchBytes = 0;
+            isFinished = true;
             if (read.order() == RangeRead.Order.KEY) {
-                if (!remaining.isEmpty()) {
-                    view.scan(Keyspace.KV, remaining, revision, read.descending(), this::visit);
-                }
+                view.scan(Keyspace.KV, remaining, revision, read.descending(), this::visit);
             } else {
                 lookUp(view, sortedKeys(view));
             }
-            isFinished = batchBytes < BATCH_BYTES;
             return batch;
         }
 
+        /** Looks one key past a full batch, to learn whether that batch is the last. */
         private boolean visit(Key key, Live live) {
             if (!read.created().contains(live.createRevision())
                     || !read.modified().contains(live.modRevision())) {
@@ -119,14 +133,17 @@ final class StreamedRange {
                 hasMore = true;
                 return false;
             }
-            add(key, live);
-            if (batchBytes < BATCH_BYTES) {
-                return true;
+            if (batchBytes >= BATCH_BYTES) {
+                isFinished = false;
+                return false;
             }
-            remaining = read.descending()
-                    ? new KeyRange(remaining.start(), Optional.of(key.bytes()))
-                    : remaining.behind(key);
-            return false;
+            add(key, live);
+            if (batchBytes >= BATCH_BYTES) {
+                remaining = read.descending()
+                        ? new KeyRange(remaining.start(), Optional.of(key.bytes()))
+                        : remaining.behind(key);
+            }
+            return true;
         }
 
         private void lookUp(MapView view, RangeRead.Found keys) {
@@ -135,6 +152,7 @@ final class StreamedRange {
                 Item item = keys.items().get((int) returned);
                 add(item.key(), view.liveAt(Keyspace.KV, item.key(), revision).orElseThrow());
             }
+            isFinished = returned == keys.items().size();
         }
 
         private void add(Key key, Live live) {

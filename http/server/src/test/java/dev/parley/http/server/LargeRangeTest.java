@@ -2,6 +2,7 @@ package dev.parley.http.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ranges of 9.6 MB, from a node that could not build more than half of that in memory. */
 @Tag("slow")
@@ -128,9 +130,31 @@ class LargeRangeTest {
             assertFalse(merged.hasHeader(), "only the last chunk has the header");
             RangeStreamResponse chunk = stream.next(RangeStreamResponse.getDefaultInstance());
             assertTrue(chunk.getSerializedSize() < 1 << 20);
+            assertNotEquals(0, chunk.getRangeResponse().getKvsCount(), "the header comes with the last keys");
             merged.mergeFrom(chunk.getRangeResponse());
         }
         assertRange(keys, more, merged.build());
+    }
+
+    /** Kubernetes reads like this. Two keys fill a chunk, so the page ends both inside a chunk and at its end. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, KEYS})
+    void aClientThatStopsAtAFullPageHasTheRevisionAndTheCount(int limit) throws Exception {
+        GrpcClient.Call stream = client.call("etcdserverpb.KV/RangeStream")
+                .send(all().setLimit(limit).build())
+                .finish();
+        RangeResponse.Builder page = RangeResponse.newBuilder();
+        while (page.getKvsCount() < limit) {
+            page.mergeFrom(stream.next(RangeStreamResponse.getDefaultInstance()).getRangeResponse());
+        }
+        assertRange(STORED.subList(0, limit), limit < KEYS, page.build());
+    }
+
+    @Test
+    void aStreamOfNoKeysHasTheRevisionAndTheCount() throws Exception {
+        RangeStreamResponse only =
+                call("RangeStream", all().setCountOnly(true).build(), RangeStreamResponse.getDefaultInstance());
+        assertRange(List.of(), false, only.getRangeResponse());
     }
 
     @Test
