@@ -10,6 +10,7 @@
 #     example:           of the body
 #     headers: [names]   of the request, which the route does not imply
 #     answer headers:    the same of the answer
+#     has status:        true if the body changes without its ETag, so that the answer is never 304
 #     200:               the body of this answer, in the same way, or none
 #
 # OpenApiTest sends the examples in this order, so what needs a thing stands behind what makes it.
@@ -50,7 +51,7 @@ quotas:
   PUT /v1/quotas/<prefix>:
     {id: putQuota, does: Set a quota, ask: /v1/quotas/orders/*, query: [timeout], body: QuotaWish, example: {keys: 1000}, 200: QuotaStored, 201: QuotaStored}
   GET /v1/quotas/<prefix>:
-    {id: getQuota, does: Show a quota, ask: /v1/quotas/orders/*, query: [read], 200: Quota}
+    {id: getQuota, does: Show a quota, ask: /v1/quotas/orders/*, query: [read], has status: true, 200: Quota}
   GET /v1/quotas:
     {id: listQuotas, does: List the quotas, query: [read], 200: QuotaList}
   DELETE /v1/quotas/<prefix>:
@@ -222,7 +223,7 @@ processes:
   GET /v1/jobs:
     {id: listLibraryJobs, does: List the jobs that client libraries schedule, needs: "The list shows a job to those who have `read key` on `once-per/<name>`.", query: [page, read], 200: LibraryJobPage}
   GET /v1/processes/<name>:
-    {id: getProcess, does: Show a process, ask: /v1/processes/beat, query: [read], 200: Process}
+    {id: getProcess, does: Show a process, ask: /v1/processes/beat, query: [read], has status: true, 200: Process}
   GET /v1/singletons/<name>:
     {id: getSingleton, does: Show a process with one instance, ask: /v1/singletons/beat, query: [read], answer headers: [ETag], 200: Process}
   GET /v1/processes/<name>/logs:
@@ -340,7 +341,7 @@ cluster:
   PUT /v1/hooks/<id>:
     {id: putHook, does: Create or change a webhook, ask: /v1/hooks/pager, query: [timeout], body: HookWish, example: {event: node_left, url: "http://127.0.0.1:8099/parley"}, 200: Hook, 201: Hook}
   GET /v1/hooks/<id>:
-    {id: getHook, does: Show a hook, needs: "Users other than the owner need `read hook` on the hook, and `read cluster`.", ask: /v1/hooks/pager, query: [read], 200: Hook}
+    {id: getHook, does: Show a hook, needs: "Users other than the owner need `read hook` on the hook, and `read cluster`.", ask: /v1/hooks/pager, query: [read], has status: true, 200: Hook}
   POST /v1/hooks/<id>:test:
     {id: testHook, does: Send a test message to a hook's receiver, ask: "/v1/hooks/pager:test", query: [timeout], 200: HookTest}
   POST /v1/hooks/<id>:reseal:
@@ -404,7 +405,7 @@ access:
   PUT /v1/access/issuers/<name>:
     {id: putIssuer, does: Create or replace an issuer, needs: "Only the role `root` may change an issuer.", ask: /v1/access/issuers/k8s, query: [timeout], body: IssuerWish, example: {url: "https://kubernetes.default.svc", audience: parley, keys: {keys: [{kty: EC, crv: P-256, kid: k1, x: "G46AFL8ACXA7SSSsM10iMKz2AYIjKw_U5AhARc9HkIg", "y": "7qMToATjMkplD2tnIdxVucqqgSGvogoltwAZqBot3q4"}]}}, 200: AtRevision, 201: AtRevision}
   GET /v1/access/issuers/<name>:
-    {id: getIssuer, does: Show an issuer, ask: /v1/access/issuers/k8s, query: [read], 200: Issuer}
+    {id: getIssuer, does: Show an issuer, ask: /v1/access/issuers/k8s, query: [read], has status: true, 200: Issuer}
   POST /v1/access/issuers/<name>:reseal:
     {id: resealIssuer, does: Seal an issuer's client secret with the current key, needs: "Only the role `root` may change an issuer.", ask: "/v1/access/issuers/k8s:reseal", query: [timeout], 204: none}
   GET /v1/access/issuers:

@@ -101,12 +101,21 @@ public final class Answer {
         return header(REVISION, revision);
     }
 
+    /** For a body that changes only with this revision. A read that names it in {@code If-None-Match} gets 304. */
     public Answer etag(long modRevision) {
         tag = modRevision;
+        return etagForWrites(modRevision);
+    }
+
+    /**
+     * For a body with a status that changes without this revision, such as a quota's usage. The tag serves conditional writes, which must not
+     * fail because of such a change. It does not prove that the client has the body, so a read never gets 304.
+     */
+    public Answer etagForWrites(long modRevision) {
         return header("ETag", "\"" + modRevision + "\"");
     }
 
-    /** The revision in the {@code ETag}; 0 when there is none. */
+    /** The revision that was given to {@link #etag}; 0 when there is none. */
     public long tag() {
         return tag;
     }

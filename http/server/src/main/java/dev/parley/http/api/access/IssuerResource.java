@@ -77,7 +77,7 @@ public final class IssuerResource implements Resource {
                     .orElseThrow(() -> read.mark(AccessAnswers.unknown("issuer", name)));
             JsonWriter json = new JsonWriter(512);
             write(json, issuer, failures);
-            return read.mark(Answer.json(200, json).etag(issuer.revision()));
+            return read.mark(Answer.json(200, json).etagForWrites(issuer.revision()));
         }
     }
 

@@ -79,7 +79,7 @@ public final class QuotaResource implements Resource {
             }
             JsonWriter json = new JsonWriter(256);
             QuotaAnswers.write(json, quota.get());
-            return read.mark(Answer.json(200, json).etag(quota.get().revision()));
+            return read.mark(Answer.json(200, json).etagForWrites(quota.get().revision()));
         }
     }
 

@@ -240,7 +240,9 @@ final class ApiDescription {
             ObjectNode content = responses.withObject("/200/content");
             content.putObject(Answer.EVENTS).set("schema", schemas.of(JSON.textNode("text")));
         }
-        if (DescribedHeaders.hasTag(route) && method.equals("GET")) {
+        if (DescribedHeaders.hasTag(route)
+                && method.equals("GET")
+                && !notes.path("has status").asBoolean()) {
             responses.set("304", response(route, method, "304", notes));
         }
         responses.putObject("default").put("$ref", "#/components/responses/Problem");

@@ -293,18 +293,10 @@ public final class ProcessResource implements Resource {
             read.require(conditions, standing.map(ProcessStatus::revision).orElse(0L));
             ProcessStatus found = standing.orElseThrow(() -> read.mark(ProcessAnswers.noSuchProcess(name)));
             boolean cron = found.process().specification().kind().equals(Cron.KIND);
-            return read.mark(cron ? withRuns(found, CronRun.of(read.view(), name)) : answer(200, found));
+            JsonWriter json = new JsonWriter(1_024);
+            ProcessJson.write(json, found, cron ? Optional.of(CronRun.of(read.view(), name)) : Optional.empty());
+            return read.mark(Answer.json(200, json).etagForWrites(found.revision()));
         }
-    }
-
-    /**
-     * The tag is the same after a run, because conditional writes depend on the process alone. So it must not keep the newest
-     * runs from a client that has seen it before: the answer is never 304.
-     */
-    private static Answer withRuns(ProcessStatus standing, List<CronRun> runs) {
-        JsonWriter json = new JsonWriter(4 << 10);
-        ProcessJson.write(json, standing, Optional.of(runs));
-        return Answer.json(200, json).header("ETag", "\"" + standing.revision() + "\"");
     }
 
     static Answer answer(int status, ProcessStatus standing) {

@@ -233,10 +233,15 @@ final class JwtAuthenticatorTest {
 
     @Test
     void aNewServerUsesTheStoredKeysDuringAnOutageAndAnswersUnknownKeysWith503() {
+        String issuer = "/v1/access/issuers/k8s";
+        String tag =
+                enforced.server().get(issuer, enforced.root()).header("ETag").orElseThrow();
         provider.handle(TestProvider.DISCOVERY, exchange -> TestProvider.respond(exchange, 502, ""));
         try (TestServer restarted = TestServer.start(node.replica(), now, () -> destinations)) {
             await().until(() ->
                     restarted.get("/v1/access/issuers", enforced.root()).body().contains("HTTP 502"));
+            HttpReply shown = restarted.get(issuer, enforced.root(), "If-None-Match: " + tag);
+            assertTrue(shown.body().contains("fetch_error"), shown::toString);
             assertEquals(200, restarted.get(KEY, bearer(jwt())).status());
             provider.rotate();
             HttpReply unknown = restarted.get(KEY, bearer(jwt()));

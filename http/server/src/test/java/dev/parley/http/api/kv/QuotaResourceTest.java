@@ -43,7 +43,8 @@ final class QuotaResourceTest {
         assertEquals("{\"name\":\"a/*\",\"keys\":3,\"bytes\":100,\"revision\":" + revision + "}", stored.body());
         SERVER.put("/v1/kv/a/1", "12345");
 
-        HttpReply shown = SERVER.get("/v1/quotas/a/%2A");
+        String tag = stored.header("ETag").orElseThrow();
+        HttpReply shown = SERVER.get("/v1/quotas/a/%2A", "If-None-Match: " + tag);
         String expected = "{\"name\":\"a/*\",\"keys\":3,\"bytes\":100,\"keys_used\":1,\"bytes_used\":8,\"revision\":"
                 + revision + "}";
         assertEquals(expected, shown.body());
@@ -53,7 +54,9 @@ final class QuotaResourceTest {
         assertEquals(
                 412,
                 SERVER.put("/v1/quotas/a/*", "{\"keys\":4}", "If-None-Match: *").status());
-        assertEquals(200, SERVER.put("/v1/quotas/a/*", "{\"keys\":4}").status());
+        assertEquals(
+                200,
+                SERVER.put("/v1/quotas/a/*", "{\"keys\":4}", "If-Match: " + tag).status());
         assertEquals(false, SERVER.get("/v1/quotas/a/*").json().has("bytes"));
         assertEquals(204, SERVER.delete("/v1/quotas/a/*").status());
         assertEquals("no-such-quota", SERVER.delete("/v1/quotas/a/*").problem());

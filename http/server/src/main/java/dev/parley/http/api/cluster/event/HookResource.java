@@ -118,7 +118,7 @@ public final class HookResource implements Resource {
             }
             JsonWriter json = new JsonWriter(256);
             write(json, List.of(hook.get()), read, request.caller());
-            return read.mark(Answer.json(200, json).etag(hook.get().revision()));
+            return read.mark(Answer.json(200, json).etagForWrites(hook.get().revision()));
         }
     }
 

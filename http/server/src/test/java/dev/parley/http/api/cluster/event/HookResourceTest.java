@@ -59,13 +59,9 @@ final class HookResourceTest {
 
         String tag = server.get("/v1/hooks/a").header("ETag").orElseThrow();
         HttpReply known = server.get("/v1/hooks/a", "If-None-Match: " + tag);
-        assertEquals(304, known.status());
+        assertEquals(200, known.status(), "the last result and the backlog change without the tag");
         assertEquals(tag, known.header("ETag").orElseThrow());
-        assertEquals("", known.body());
-        assertEquals(
-                200,
-                server.get("/v1/hooks/a", "If-None-Match: \"" + (server.revision() + 1) + "\"")
-                        .status());
+        assertEquals(shown, known.body());
         assertEquals(
                 "[" + shown + "]", server.get("/v1/hooks").json().get("hooks").toString());
         HttpReply changed = server.put("/v1/hooks/a", hook("*", "http://127.0.0.1:9/y"));
