@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.client.HostProvider;
 import org.apache.zookeeper.client.StaticHostProvider;
+import org.apache.zookeeper.client.ZKClientConfig;
 
 /**
  * Tries the servers in turn as ZooKeeper's own does, but rests only shortly after each round. With one server every
@@ -48,7 +49,10 @@ final class FastRetryHosts implements HostProvider {
     }
 
     private static StaticHostProvider hostsOf(Ensemble ensemble) {
-        return new StaticHostProvider(new ConnectStringParser(ensemble.connectString()).getServerAddresses());
+        // By default, every attempt goes to the first address of a name, even if that server is down.
+        ZKClientConfig config = new ZKClientConfig();
+        config.setProperty(ZKClientConfig.ZOOKEEPER_SHUFFLE_DNS_RESPONSE, "true");
+        return new StaticHostProvider(new ConnectStringParser(ensemble.connectString()).getServerAddresses(), config);
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.parley.coordination.zookeeper.connection;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
@@ -10,10 +11,15 @@ import dev.parley.coordination.TestConnections;
 import dev.parley.coordination.TestServers;
 import dev.parley.coordination.zookeeper.server.EmbeddedZooKeeper;
 import dev.parley.coordination.zookeeper.server.JvmSettings;
+import dev.parley.store.FreshJvm;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.ConnectionLossException;
@@ -23,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class FastRetryHostsTest {
     private static final int TIMES = 8;
+    private static final Set<String> ADDRESSES = Set.of("127.0.0.1", "127.0.0.2", "127.0.0.3");
 
     @TempDir
     private Path directory;
@@ -57,6 +64,23 @@ final class FastRetryHostsTest {
                 hosts.next(Duration.ofHours(1).toMillis());
             }
         });
+    }
+
+    /** Runs in a new JVM, where a file replaces the name service. */
+    @Test
+    void attemptsReachEveryAddressOfAName() throws Exception {
+        Path hosts = Files.write(
+                directory.resolve("hosts"),
+                ADDRESSES.stream().map(address -> address + " zookeeper.test").toList());
+        FreshJvm.run(directory, List.of("-Djdk.net.hosts.file=" + hosts), FastRetryHostsTest.class);
+    }
+
+    public static void main(String[] arguments) {
+        var hosts = new FastRetryHosts(new Ensemble.External("zookeeper.test:2181"));
+        Set<String> chosen = Stream.generate(() -> hosts.next(0).getAddress().getHostAddress())
+                .limit(300)
+                .collect(Collectors.toSet());
+        assertEquals(ADDRESSES, chosen);
     }
 
     /** Left to itself, ZooKeeper's client sleeps for up to a second in this method of its sending thread. */
