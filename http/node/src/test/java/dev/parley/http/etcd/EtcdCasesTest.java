@@ -50,9 +50,10 @@ class EtcdCasesTest {
             // themselves.
             "cluster-and-maintenance",
             List.of(6, 7, 13),
-            // What a client does wrong is never an error of the server.
+            // Current releases of etcd accept unpadded and URL-safe base64. What a client does wrong is never an error
+            // of the server.
             "bad-input",
-            List.of(15, 16),
+            List.of(5, 6, 15, 16),
             // Current releases of etcd refuse a watch from a negative revision at once.
             "watch-errors",
             List.of(12),

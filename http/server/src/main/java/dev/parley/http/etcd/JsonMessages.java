@@ -21,7 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Messages as etcd's gateway writes and reads them: names in snake case, 64-bit numbers as text, bytes in base64, and nothing that has its
- * default. Protobuf's own {@code JsonFormat} reads one message a text, and takes base64 that etcd refuses.
+ * default. Protobuf's own {@code JsonFormat} reads only one message from a text.
  */
 final class JsonMessages {
     private static final Map<Descriptor, Map<String, FieldDescriptor>> FIELDS = new ConcurrentHashMap<>();
@@ -158,17 +158,15 @@ final class JsonMessages {
         return in.getText();
     }
 
-    /** Java takes base64 without its padding; etcd, and so every client, does not. */
+    /** Protobuf's JSON mapping allows both alphabets of base64, with or without padding. */
     private static ByteString bytes(String text, FieldDescriptor field) {
-        String plain = text.indexOf('\n') < 0 ? text : text.replace("\r", "").replace("\n", "");
+        String plain =
+                text.replace("\r", "").replace("\n", "").replace('-', '+').replace('_', '/');
         try {
-            if (plain.length() % 4 == 0) {
-                return UnsafeByteOperations.unsafeWrap(Base64.getDecoder().decode(plain));
-            }
+            return UnsafeByteOperations.unsafeWrap(Base64.getDecoder().decode(plain));
         } catch (IllegalArgumentException malformed) {
-            // refused below
+            throw refused(field.getName() + " must be base64");
         }
-        throw refused(field.getName() + " must be padded base64");
     }
 
     private static Object enumeration(JsonParser in, FieldDescriptor field) throws IOException {

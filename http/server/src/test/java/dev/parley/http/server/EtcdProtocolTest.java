@@ -99,6 +99,22 @@ class EtcdProtocolTest {
     }
 
     @Test
+    void theGatewayReadsBase64InBothAlphabetsWithOrWithoutPadding() {
+        server.node().useNewestFormat(); // for a key that is not text
+        assertEquals(200, server.post("/v3/kv/put", "{\"key\":\"/+8=\"}").status());
+        for (String key : List.of("/+8=", "/+8", "_-8=", "_-8")) {
+            var found = server.post("/v3/kv/range", "{\"key\":\"" + key + "\"}").json();
+            assertEquals("/+8=", found.at("/kvs/0/key").asText(), key);
+        }
+        for (String key : List.of("a", "YQ=", "Y Q", "YQ==YQ==")) {
+            assertEquals(
+                    400,
+                    server.post("/v3/kv/range", "{\"key\":\"" + key + "\"}").status(),
+                    key);
+        }
+    }
+
+    @Test
     void theConfiguredVersionComesWithTheFieldsOfThatRelease() {
         assertEquals(
                 "{\"etcdserver\":\"3.6.4\",\"etcdcluster\":\"3.6.0\",\"storage\":\"3.6.0\"}",
