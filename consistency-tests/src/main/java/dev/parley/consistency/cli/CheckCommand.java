@@ -17,6 +17,7 @@ import dev.parley.consistency.json.JsonParser;
 import dev.parley.consistency.json.JsonSyntaxException;
 import dev.parley.consistency.report.HtmlReport;
 import dev.parley.consistency.run.RepeatOptions;
+import dev.parley.consistency.text.InputText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -267,7 +268,7 @@ final class CheckCommand implements Callable<Integer> {
 
     private Json parse(Path file) {
         try {
-            return parse(file.toString(), Files.readString(file));
+            return parse(file.toString(), InputText.decode(Files.readAllBytes(file)));
         } catch (IOException unreadable) {
             throw new MalformedHistoryException(file + ": cannot be read: " + unreadable.getMessage());
         }

@@ -1,9 +1,9 @@
 package dev.parley.consistency.cluster;
 
+import dev.parley.consistency.text.InputText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -91,12 +91,12 @@ final class TlsFiles {
         }
     }
 
-    /** Returns the text of a file in UTF-8, or in UTF-16 with a byte order mark, as PowerShell writes it. */
     static String text(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
-            byte[] bytes = in.readNBytes(BYTES_MAX);
-            boolean isUtf16 = bytes.length > 1 && (bytes[0] == (byte) 0xFF || bytes[0] == (byte) 0xFE);
-            return new String(bytes, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).replace("\uFEFF", "");
+            return InputText.decode(in.readNBytes(BYTES_MAX));
+        } catch (InputText.Undecodable undecodable) {
+            throw new ClusterException(
+                    file + " must be text, such as PEM, but " + undecodable.getMessage(), undecodable);
         } catch (IOException unreadable) {
             throw new ClusterException(
                     "the file " + file + (Files.exists(file) ? " cannot be read" : " does not exist"), unreadable);

@@ -3,16 +3,14 @@ package dev.parley.consistency.history;
 import dev.parley.consistency.json.Json;
 import dev.parley.consistency.json.JsonParser;
 import dev.parley.consistency.json.JsonSyntaxException;
+import dev.parley.consistency.text.InputText;
 import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.Reader;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -39,10 +37,10 @@ public final class HistoryReader {
     public static History read(Path file) {
         try (InputStream raw = Files.newInputStream(file);
                 InputStream in = file.toString().endsWith(".gz") ? new GZIPInputStream(raw) : raw;
-                Reader reader = new InputStreamReader(in, StandardCharsets.UTF_8.newDecoder())) {
+                Reader reader = InputText.open(in)) {
             return read(file.toString(), reader);
-        } catch (CharacterCodingException notUtf8) {
-            throw new MalformedHistoryException(file + ": the file is not UTF-8 text");
+        } catch (InputText.Undecodable undecodable) {
+            throw new MalformedHistoryException(file + ": " + undecodable.getMessage());
         } catch (NoSuchFileException missing) {
             throw new MalformedHistoryException(file + ": the file does not exist");
         } catch (EOFException | ZipException damaged) {
@@ -71,10 +69,8 @@ public final class HistoryReader {
         int number = 0;
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
             number++;
-            // Some editors begin a file with a byte order mark.
-            String content = number == 1 && line.startsWith("\uFEFF") ? line.substring(1) : line;
-            if (!content.isBlank()) {
-                events.add(event(source, number, events.size(), parse(source, number, content)));
+            if (!line.isBlank()) {
+                events.add(event(source, number, events.size(), parse(source, number, line)));
             }
         }
         return new History(source, events);

@@ -1,10 +1,13 @@
 package dev.parley.consistency.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -24,7 +27,11 @@ final class MalformedHistoryTest {
     private Path directory;
 
     private int check(Path file, String content) throws IOException {
-        Files.writeString(file, content);
+        return check(file, content, StandardCharsets.UTF_8);
+    }
+
+    private int check(Path file, String content, Charset charset) throws IOException {
+        Files.writeString(file, content, charset);
         CommandLine line = Main.commandLine();
         line.setOut(new PrintWriter(printed));
         line.setErr(new PrintWriter(printed));
@@ -66,11 +73,24 @@ final class MalformedHistoryTest {
         assertEquals(file + ": the file is truncated, or is not in gzip format\n", printed.toString());
     }
 
-    @Test
-    void aFileFromWindowsIsNotMalformed() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+    void aFileFromWindowsIsNotMalformed(String charset) throws IOException {
         String content = "\uFEFF" + INVOKE + "\r\n\r\n \r\n" + granted("50") + "\r\n";
 
-        assertEquals(0, check(directory.resolve("history.jsonl"), content), printed::toString);
+        assertEquals(
+                0, check(directory.resolve("history.jsonl"), content, Charset.forName(charset)), printed::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ISO-8859-1, is neither UTF-8 nor UTF-16", "UTF-16LE, contains a NUL character"})
+    void anotherEncodingIsRefusedWithTheRemedy(String charset, String cause) throws IOException {
+        Path file = directory.resolve("history.jsonl");
+        String content = charset.equals("UTF-16LE") ? INVOKE : INVOKE + "\n\u00e4";
+
+        assertEquals(Exit.USAGE, check(file, content, Charset.forName(charset)));
+        String message = printed.toString();
+        assertTrue(message.startsWith(file + ": the file " + cause) && message.endsWith("save it as UTF-8\n"), message);
     }
 
     private static String granted(String token) {

@@ -43,7 +43,7 @@ final class ClientKeyFilesTest {
         "rsa.crt, rsa-traditional-aes.key, password, convert the key with openssl",
         "rsa.crt, ec-sec1.key, '', does not belong to the first certificate",
         "ec.crt, ed25519-pkcs8.key, '', does not belong to the first certificate",
-        "ec-bundle.p12, ec-bundle.p12, password, no certificate in PEM format"
+        "ec-bundle.p12, ec-bundle.p12, password, ec-bundle.p12 must be text"
     })
     void anUnusableKeyIsExplained(String certificate, String key, String password, String explanation) {
         String refusal = assertThrows(ClusterException.class, of(certificate, key, password)::keyManagers)

@@ -34,10 +34,10 @@ class HistoryReaderTest {
     }
 
     @Test
-    void unknownFieldsBlankLinesAndAByteOrderMarkAreIgnored() {
+    void unknownFieldsAndBlankLinesAreIgnored() {
         History history = HistoryReader.parse(
                 "h",
-                "\uFEFF" + INVOKE
+                INVOKE
                         + "\n\n{\"process\":\"nemesis\",\"type\":\"info\",\"f\":\"kill\",\"value\":[\"n1\"],\"x\":{}}\n"
                         + "{\"process\":1,\"type\":\"ok\",\"f\":\"write\",\"node\":\"n2\"}\n");
         assertEquals(3, history.events().size());
