@@ -36,7 +36,7 @@ export function indented(json) {
 /** What is wrong with a JSON text: { line, message }, or null. */
 export function jsonFault(text) {
   try {
-    JSON.parse(text.replace(/^\ufeff/, ''));
+    JSON.parse(text);
     return null;
   } catch (failure) {
     const message = failure.message.replace(/^JSON\.parse: /, '').replace(/ in JSON at position.*| \(line.*/s, '');

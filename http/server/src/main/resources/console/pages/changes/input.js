@@ -2,6 +2,7 @@
 import { fill, h } from '../../lib/dom.js';
 import { field } from '../../lib/parts.js';
 import { accessMode, mayAll } from '../../lib/permissions.js';
+import { decodeText } from '../../lib/text.js';
 import { isSealed, looksSecret, seal } from '../config/sealed.js';
 import { warningNotice } from './effect.js';
 import { plainInput } from './plain.js';
@@ -14,12 +15,8 @@ const SEALED_HINT = 'The secret is encrypted before it is stored.';
 /** As on the command line, a single line loses its line break. */
 async function textOf(file) {
   if (!file.size || file.size > SECRET_BYTES_MAX) throw new Error(`${file.name} is ${file.size ? 'larger than 64 KiB, the limit for a secret' : 'empty'}.`);
-  const bytes = await file.arrayBuffer();
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes).replace(/^([^\r\n]*)\r?\n$/, '$1');
-  } catch {
-    throw new Error(`${file.name} is not UTF-8 text. Encode a binary secret as Base64 first.`);
-  }
+  const text = decodeText(new Uint8Array(await file.arrayBuffer()), (_line, cause) => new Error(`${file.name} ${cause}, or encode a binary secret as Base64 first.`));
+  return text.replace(/^([^\r\n]*)\r?\n$/, '$1');
 }
 
 function secretRisks(layer) {

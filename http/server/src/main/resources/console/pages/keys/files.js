@@ -4,6 +4,7 @@ import { fill, h } from '../../lib/dom.js';
 import { download } from '../../lib/files.js';
 import { count, number } from '../../lib/format.js';
 import { ask, field, toast } from '../../lib/parts.js';
+import { decodeText } from '../../lib/text.js';
 
 const LINES_PER_REQUEST = 2000;
 
@@ -37,7 +38,9 @@ export async function importKeys(done) {
     title: 'Import keys', action: 'Import',
     body: [field('File', file, 'The file has the format of an export, with lines such as {"put":{"key":"a","value":"1"}}. Existing keys are overwritten.'), progress],
     async act() {
-      const lines = (await file.files[0].text()).replace(/^\ufeff/, '').split(/\r?\n/).filter((line) => line.trim());
+      const [chosen] = file.files;
+      const text = decodeText(new Uint8Array(await chosen.arrayBuffer()), (line, cause) => new Error(`Line ${line} of ${chosen.name} ${cause}.`));
+      const lines = text.split(/\r?\n/).filter((line) => line.trim());
       return bulk(lines, (written) => fill(progress, `${number(written)} of ${number(lines.length)}`));
     },
   });

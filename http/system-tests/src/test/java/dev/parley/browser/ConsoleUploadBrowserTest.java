@@ -208,8 +208,7 @@ final class ConsoleUploadBrowserTest {
                     "spring.profiles: (prod | eu)\na: 1\n---\na: 2\nspring.config.import: 'optional:vault:'"),
             file("orders.yml", "\uFEFFa: é\r\nb: |\r\n  c\r\n"),
             new ConfigFile("orders.yml", "a: é€".getBytes(UTF_16)),
-            new ConfigFile("orders.json", "{\"a\": \"é\"}".getBytes(UTF_16LE)),
-            new ConfigFile("orders.properties", "a=é\u0080".getBytes(ISO_8859_1)));
+            new ConfigFile("orders.json", "\uFEFF{\"a\": \"é\"}".getBytes(UTF_16LE)));
 
     /** What mutations insert: the characters and words that mean something in one of the formats. */
     private static final List<String> FRAGMENTS = List.of(
@@ -311,6 +310,9 @@ final class ConsoleUploadBrowserTest {
                 file("orders.json", "{\"a\": \"\\ud800\"}"),
                 file("orders.properties", "a=c:\\users"),
                 file("my orders.yml", "a: 1"),
+                file("orders.properties", "a=1\0"),
+                new ConfigFile("orders.properties", "a=1".getBytes(UTF_16LE)),
+                new ConfigFile("orders.properties", "a=é".getBytes(ISO_8859_1)),
                 new ConfigFile("orders.yml", "a: é".getBytes(ISO_8859_1)));
         List<String> results = readByConsole(bad);
         for (int i = 0; i < results.size(); i++) {

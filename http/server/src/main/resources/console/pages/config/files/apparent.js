@@ -1,7 +1,8 @@
 // The format that the beginning of a file plainly shows, by the rules of the command line's ApparentFormat.
+import { encodingOf } from '../../../lib/text.js';
 import { FileFault, unsupported } from './faults.js';
 
-const HEAD_BYTES = 4096;
+const HEAD_CHARS = 4096;
 
 /** Leaves out comments, blank lines, and the continuations of a property, whose value may be in any format. */
 function significantLines(head) {
@@ -14,9 +15,9 @@ function significantLines(head) {
  * @returns what the file looks like, if that contradicts its name; otherwise null
  * @throws FileFault for archives, and for exports that only the command line loads
  */
-export function otherFormat(bytes, encoding, format) {
+export function otherFormat(bytes, format) {
   if ([[0x50, 0x4b, 3, 4], [0x1f, 0x8b]].some((mark) => mark.every((byte, index) => bytes[index] === byte))) throw new FileFault(null, 'The file is a compressed archive; unpack it first');
-  const lines = significantLines(new TextDecoder(encoding).decode(bytes.subarray(0, HEAD_BYTES)));
+  const lines = significantLines(new TextDecoder(encodingOf(bytes)).decode(bytes.subarray(0, 4 * HEAD_CHARS)).slice(0, HEAD_CHARS));
   const text = `${lines.join('\n').replace(/^[ \t]+/, '')}\n`;
   if (/^\[\s*\{/.test(text)) {
     if (/"(?:namespaceId|lineNum)"\s*:/.test(text)) throw unsupported(null, 'exports of Apollo');

@@ -2,6 +2,7 @@
 import { jsonFault } from '../../../lib/editor.js';
 import { Decimal, parseJson, toJson } from '../../../lib/json.js';
 import { loadModule } from '../../../lib/modules.js';
+import { decodeText } from '../../../lib/text.js';
 import { BASE, isName, isProfile, layerOf, SHARED } from '../stored.js';
 import { otherFormat } from './apparent.js';
 import { DEPTH_MAX, FileFault, TOO_DEEP, unsupported } from './faults.js';
@@ -27,12 +28,11 @@ export async function readFile(name, bytes, { to = null, profiles = [] }) {
   const [, stem, extension = ''] = /^(.*?)(?:\.([^.]*))?$/s.exec(name);
   const format = extension.toLowerCase();
   if (!READERS.has(format)) throw new FileFault(null, 'The console reads files that end in .yml, .yaml, .json, .jsonc or .properties. For TOML and env files, use parley config apply');
-  const encoding = encodingOf(bytes);
-  const other = otherFormat(bytes, encoding, format);
+  const other = otherFormat(bytes, format);
   if (bytes.length > BYTES_MAX) throw new FileFault(null, `The file is larger than ${BYTES_MAX >> 20} MiB`);
   const isJson = READERS.get(format) === readJson;
   if (to === null && isJson && /\.schema$/i.test(stem)) throw unsupported(null, 'uploading the schema of a service');
-  const text = decode(bytes, encoding, format);
+  const text = decodeText(bytes, (line, cause) => new FileFault(line, `The text ${cause}`));
   // Apollo exports a namespace without items as an empty list.
   if (format === 'properties' && text.trim() === '[]') throw new FileFault(null, 'The file has no entries');
   if (text.split('\n', LINES_MAX + 2).length > LINES_MAX + 1) throw new FileFault(null, `The file has more than ${LINES_MAX} lines`);
@@ -72,25 +72,6 @@ function withDocument(layer, { line, values }) {
     layer.set(setting, members);
   }
   return layer;
-}
-
-/** UTF-8 or UTF-16, with or without a byte order mark. */
-function encodingOf(bytes) {
-  const startsWith = (...mark) => mark.every((byte, index) => bytes[index] === byte);
-  if (startsWith(0xff, 0xfe, 0, 0) || startsWith(0, 0) || (bytes[1] === 0 && bytes[2] === 0 && bytes[3] === 0)) throw unsupported(null, 'UTF-32');
-  return startsWith(0xfe, 0xff) || bytes[0] === 0 ? 'UTF-16BE' : startsWith(0xff, 0xfe) || bytes[1] === 0 ? 'UTF-16LE' : 'UTF-8';
-}
-
-/** Properties that are not Unicode are Latin-1, as in Java. */
-function decode(bytes, encoding, format) {
-  try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
-  } catch {
-    // TextDecoder has no Latin-1: that name selects Windows-1252.
-    if (format === 'properties' && encoding === 'UTF-8' && ![0xef, 0xbb, 0xbf].every((byte, index) => bytes[index] === byte)) return Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
-    const [readable] = new TextDecoder(encoding).decode(bytes).split('\ufffd');
-    throw new FileFault(readable.split('\n').length, `The text is not ${encoding}; save the file as UTF-8`);
-  }
 }
 
 async function readYamlFile(text, warn) {
