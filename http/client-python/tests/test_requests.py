@@ -157,6 +157,22 @@ def test_the_access_file_is_read_for_each_request_and_never_quoted(node, tmp_pat
         assert SECRET not in str(raised.value)
 
 
+def test_the_access_file_is_utf_8_or_marked_utf_16(node, tmp_path):
+    file = tmp_path / "access"
+    line = f"Authorization: Bearer {SECRET}\r\n"
+    node.script(WRITTEN)
+    with parley.Client(node.url, access_file=file) as client:
+        for encoding in ("utf-8", "utf-16-le", "utf-16-be"):
+            file.write_bytes(f"\ufeff{line}".encode(encoding))
+            client.keys.put("a", "1")
+            assert node.requests[-1].headers["Authorization"] == f"Bearer {SECRET}"
+        for content in (line.encode("utf-16-le"), line.encode("utf-32"), line.encode() + b"\xe4"):
+            file.write_bytes(content)
+            with pytest.raises(parley.AccessError, match=r"access .*; save it as UTF-8") as raised:
+                client.keys.put("a", "1")
+            assert SECRET not in str(raised.value)
+
+
 @pytest.mark.parametrize("endpoint", ["ftp://n1", "n1:port", "n1,", "a..b", "http://[", f"https://me:{SECRET}@n1"])
 def test_a_malformed_endpoint_is_refused(endpoint):
     with pytest.raises(ValueError, match="must be a URL") as raised:

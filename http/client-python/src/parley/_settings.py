@@ -59,6 +59,19 @@ def _file(given: File | None, variable: str) -> Path | None:
     return Path(name).absolute() if name else None
 
 
+def _first_line(file: Path) -> str:
+    """Reads UTF-8, or UTF-16 with a byte order mark, as the nodes do."""
+    with file.open("rb") as stream:
+        content = stream.read(64 << 10)
+    try:
+        text = content.decode("utf-16" if content[:2] in (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE) else "utf-8-sig")
+    except UnicodeDecodeError:
+        raise AccessError(f"{file} is neither UTF-8 nor UTF-16 with a byte order mark; save it as UTF-8") from None
+    if "\0" in text:
+        raise AccessError(f"{file} contains a NUL character; save it as UTF-8")
+    return text.partition("\n")[0].rstrip("\r")
+
+
 class Credentials:
     """The token and the certificates. Their files may be replaced at any time."""
 
@@ -74,8 +87,9 @@ class Credentials:
         if self._access is None:
             return {}
         try:
-            with self._access.open("rb") as file:
-                line = file.readline(64 << 10).removeprefix(codecs.BOM_UTF8).decode("latin-1").strip()
+            line = _first_line(self._access).strip()
+        except AccessError:
+            raise
         except OSError as error:
             # The message leaves out the name, because it may be the token itself, pasted into the wrong variable.
             raise AccessError(f"cannot read the access file (PARLEY_ACCESS_FILE): {error.strerror}") from None
@@ -105,6 +119,6 @@ class Credentials:
             context.load_default_certs()
         if self._certificate:
             # Without any password, OpenSSL would prompt at the terminal.
-            password = self._password.read_bytes().split(b"\n")[0].rstrip(b"\r") if self._password else b""
+            password = _first_line(self._password) if self._password else ""
             context.load_cert_chain(self._certificate, self._key, password)
         return context
