@@ -59,6 +59,9 @@ func TestBadSettingsAreRefusedWithoutQuotingSecrets(t *testing.T) {
 		"endpoint 2 must be a URL":    {Endpoints: []string{"a:1", "https://me:hunter2@b"}},
 		"endpoint 1 must be a URL":    {Endpoints: []string{"ftp://a"}},
 		"must contain the line":       {AccessFile: tempFile(t, "hunter2")},
+		"contains a NUL character":    {AccessFile: tempFile(t, "h\x00unter2")},
+		"is neither UTF-8 nor UTF-16": {AccessFile: tempFile(t, "hunter2\xe4")},
+		"mark; save it as UTF-8":      {CAFile: tempFile(t, "\xff\xfe\x00\xd8")},
 		"cannot read the access file": {AccessFile: t.TempDir()},
 		"contains no certificate":     {CAFile: tempFile(t, "hunter2")},
 		"cannot load the certificate": {CertificateFile: tempFile(t, "hunter2")},
@@ -72,10 +75,15 @@ func TestBadSettingsAreRefusedWithoutQuotingSecrets(t *testing.T) {
 	}
 }
 
+// asPowerShellSaves converts ASCII to UTF-16LE with a byte order mark.
+func asPowerShellSaves(ascii string) string {
+	return "\xff\xfe" + strings.Join(strings.Split(ascii, ""), "\x00") + "\x00"
+}
+
 func TestReplacedTokenIsUsed(t *testing.T) {
 	t.Parallel()
 	var seen record
-	file := tempFile(t, "Authorization: Bearer parley_one\r\n")
+	file := tempFile(t, "\ufeffAuthorization: Bearer parley_one\r\n")
 	client, _ := connectWith(t, Settings{AccessFile: file, Endpoints: []string{
 		serve(t, func(w http.ResponseWriter, r *http.Request) {
 			fmt.Fprintln(&seen, r.Header.Get("Authorization"))
@@ -83,7 +91,7 @@ func TestReplacedTokenIsUsed(t *testing.T) {
 		}),
 	}})
 	is(t, client.Delete(ctx, "a"), nil)
-	is(t, os.WriteFile(file, []byte("eyJ.two.x"), 0o600), nil)
+	is(t, os.WriteFile(file, []byte(asPowerShellSaves("eyJ.two.x\r\n")), 0o600), nil)
 	is(t, client.Delete(ctx, "a"), nil)
 	equal(t, seen.String(), "Bearer parley_one\nBearer eyJ.two.x\n")
 }
@@ -102,6 +110,8 @@ func TestOnlyTheGivenCAIsTrusted(t *testing.T) {
 	is(t, patient.Err(), nil)
 
 	ca := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})
-	client, _ := connectWith(t, Settings{Endpoints: []string{server.URL}, CAFile: tempFile(t, string(ca))})
-	is(t, client.Delete(ctx, "a"), nil)
+	for _, content := range []string{string(ca), asPowerShellSaves(string(ca))} {
+		client, _ := connectWith(t, Settings{Endpoints: []string{server.URL}, CAFile: tempFile(t, content)})
+		is(t, client.Delete(ctx, "a"), nil)
+	}
 }

@@ -5,13 +5,9 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"fmt"
-	"io"
-	"os"
 	"regexp"
 	"strings"
 )
-
-const maxAccessFileBytes = 64 << 10
 
 // accessLine matches the header that "parley service new" writes, or a bare JWT.
 var accessLine = regexp.MustCompile(`^(?:Authorization: Bearer +([!-~]+)|(e[wy][\w-]*\.[\w-]*\.[\w-]*))$`)
@@ -21,16 +17,11 @@ func (s Settings) authorization() (string, error) {
 	if s.AccessFile == "" {
 		return "", nil
 	}
-	file, err := os.Open(s.AccessFile)
+	content, err := readText(s.AccessFile)
 	if err != nil {
 		return "", fmt.Errorf("cannot read the access file: %w", err)
 	}
-	defer file.Close()
-	content, err := io.ReadAll(io.LimitReader(file, maxAccessFileBytes))
-	if err != nil {
-		return "", fmt.Errorf("cannot read the access file: %w", err)
-	}
-	line, _, _ := strings.Cut(strings.TrimPrefix(string(content), "\ufeff"), "\n")
+	line, _, _ := strings.Cut(string(content), "\n")
 	match := accessLine.FindStringSubmatch(strings.TrimSpace(line))
 	if match == nil {
 		return "", fmt.Errorf(`%s must contain the line "Authorization: Bearer <token>", or a JWT`, s.AccessFile)
@@ -42,7 +33,7 @@ func (s Settings) authorization() (string, error) {
 func (s Settings) tlsConfig() (*tls.Config, error) {
 	config := &tls.Config{MinVersion: tls.VersionTLS12}
 	if s.CAFile != "" {
-		pem, err := os.ReadFile(s.CAFile)
+		pem, err := readText(s.CAFile)
 		if err != nil {
 			return nil, fmt.Errorf("cannot read the CA file: %w", err)
 		}
@@ -52,11 +43,23 @@ func (s Settings) tlsConfig() (*tls.Config, error) {
 		}
 	}
 	if s.CertificateFile != "" {
-		pair, err := tls.LoadX509KeyPair(s.CertificateFile, cmp.Or(s.CertificateKeyFile, s.CertificateFile))
+		pair, err := loadKeyPair(s.CertificateFile, cmp.Or(s.CertificateKeyFile, s.CertificateFile))
 		if err != nil {
 			return nil, fmt.Errorf("cannot load the certificate %s with an unencrypted key: %w", s.CertificateFile, err)
 		}
 		config.Certificates = []tls.Certificate{pair}
 	}
 	return config, nil
+}
+
+func loadKeyPair(certificateFile, keyFile string) (tls.Certificate, error) {
+	certificate, err := readText(certificateFile)
+	if err != nil {
+		return tls.Certificate{}, err
+	}
+	key, err := readText(keyFile)
+	if err != nil {
+		return tls.Certificate{}, err
+	}
+	return tls.X509KeyPair(certificate, key)
 }
