@@ -106,7 +106,7 @@ function documentOf(line, tree, selectsProfiles, warn) {
   const profiles = new Set();
   const conditions = new Set();
   for (const [path, value] of flatten(tree, '')) {
-    const setting = selectsProfiles && relaxed(path);
+    const setting = selectsProfiles && /^spring/i.test(path) && relaxed(path);
     const json = toJson(value);
     if (setting === 'spring.config.activate.oncloudplatform') throw unsupported(line, `documents with ${nameOf(path)}`);
     if (setting === 'spring.config.import' && value !== null) {
