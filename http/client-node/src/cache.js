@@ -1,7 +1,7 @@
 "use strict";
-const { randomUUID } = require("./builtins.js").crypto;
-const fs = require("./builtins.js").fs.promises;
-const { path } = require("./builtins.js");
+const { randomUUID } = process.getBuiltinModule("node:crypto");
+const fs = process.getBuiltinModule("node:fs/promises");
+const path = process.getBuiltinModule("node:path");
 const { messageOf } = require("./errors.js");
 const { parseObject } = require("./json.js");
 
@@ -66,11 +66,7 @@ async function replace(file, content) {
   await fs.mkdir(path.dirname(file), { recursive: true, mode: 0o700 });
   const temporary = `${file}.${randomUUID()}.tmp`;
   try {
-    const handle = await fs.open(temporary, "wx", 0o600);
-    await handle
-      .writeFile(content)
-      .then(() => handle.sync())
-      .finally(() => handle.close());
+    await fs.writeFile(temporary, content, { flag: "wx", mode: 0o600, flush: true });
     await fs.rename(temporary, file);
   } finally {
     await fs.rm(temporary, { force: true });

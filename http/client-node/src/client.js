@@ -1,5 +1,6 @@
 "use strict";
-const { once, setMaxListeners } = require("./builtins.js").events;
+// Built-in modules come from `getBuiltinModule`, because a bundle in the ES module format cannot `require` them.
+const { once } = process.getBuiltinModule("node:events");
 const { Binding } = require("./binding.js");
 const { Cluster } = require("./cluster.js");
 const { Config } = require("./config.js");
@@ -10,7 +11,7 @@ const { Keys } = require("./keys.js");
 const { acquire } = require("./lock.js");
 const { oncePer } = require("./once-per.js");
 const { checkOptions, resolveSettings } = require("./settings.js");
-const { childOf } = require("./signals.js");
+const { anyOf } = require("./signals.js");
 const { singleton } = require("./singleton.js");
 const { Task } = require("./task.js");
 
@@ -30,24 +31,23 @@ class Client {
     this.#cluster = new Cluster(resolveSettings(options, process.env), options.logger ?? console);
     this.config = new Config(this.#cluster);
     this.keys = new Keys(this.#cluster);
-    setMaxListeners(0, this.#closing.signal);
   }
 
   /** @type {api.Client["bind"]} */
   async bind(application, options = {}) {
     const binding = new Binding(this.#cluster, application, options);
-    const stop = childOf(this.#closing.signal, options.signal);
-    if (stop.signal.aborted) throw aborted(stop.signal);
-    stop.signal.addEventListener("abort", () => void binding.close());
-    this.#track(Binding.ended(binding).finally(() => stop.abort()));
-    await Binding.start(binding, stop.signal);
+    const signal = anyOf(this.#closing.signal, options.signal);
+    if (signal.aborted) throw aborted(signal);
+    const close = () => void binding.close();
+    signal.addEventListener("abort", close);
+    this.#track(Binding.ended(binding).finally(() => signal.removeEventListener("abort", close)));
+    await Binding.start(binding, signal);
     return binding;
   }
 
   /** @type {api.Client["lock"]} */
   async lock(name, options = {}) {
-    const waiting = childOf(this.#closing.signal, options.signal);
-    const acquisition = acquire(this.#cluster, name, options, waiting.signal).finally(() => waiting.abort());
+    const acquisition = acquire(this.#cluster, name, options, anyOf(this.#closing.signal, options.signal));
     this.#track(acquisition.then((lock) => this.#releaseAtClose(lock)));
     return acquisition;
   }
@@ -94,7 +94,7 @@ class Client {
 
   /** @param {api.Lock} lock */
   async #releaseAtClose(lock) {
-    const { signal } = childOf(this.#closing.signal, lock.signal);
+    const signal = anyOf(this.#closing.signal, lock.signal);
     if (!signal.aborted) await once(signal, "abort");
     // The holder of a lost lock needs the rest of the lease to stop its work.
     if (!hasCode(lock.signal.reason, "lock-lost")) await lock.release();

@@ -1,9 +1,8 @@
 "use strict";
-const { setMaxListeners } = require("./builtins.js").events;
 const { ParleyError, aborted, messageOf } = require("./errors.js");
 const { parseObject } = require("./json.js");
 const { readCredentials } = require("./settings.js");
-const { childOf, sleep } = require("./signals.js");
+const { anyOf, sleep } = require("./signals.js");
 const { Reply, Transport } = require("./transport.js");
 
 const ATTEMPT_MAX = 4000;
@@ -44,7 +43,6 @@ class Cluster {
     this.closed = this.#closing.signal;
     // A silent node is noticed only after a poll's time is up, so polls are shorter if another node could take over.
     this.longPoll = settings.endpoints.length > 1 ? 10_000 : 30_000;
-    setMaxListeners(0, this.closed);
   }
 
   /** All nodes, beginning with the one that served last. */
@@ -73,7 +71,8 @@ class Cluster {
     // The node gives up before the client does, because only the node knows whether a write was applied.
     const nodeTimeout = `${request.path.includes("?") ? "&" : "?"}timeout=${Math.ceil(attempt * 0.75)}ms`;
     const path = request.path + (request.method === "GET" ? "" : nodeTimeout);
-    const call = childOf(this.closed, request.signal);
+    const call = new AbortController();
+    const signal = anyOf(this.closed, request.signal, call.signal);
     const expiry = Symbol();
     const timer = setTimeout(() => call.abort(expiry), hold + timeout);
     const { endpoints } = this.settings;
@@ -81,14 +80,14 @@ class Cluster {
     const failures = new Map();
     let inDoubt = false;
     try {
-      for (let attempts = 1; !call.signal.aborted; attempts++) {
+      for (let attempts = 1; !signal.aborted; attempts++) {
         const credentials = await readCredentials(this.settings).catch((error) => {
           throw new ParleyError("bad-credentials", messageOf(error), { inDoubt });
         });
         this.lastCredentials = credentials;
         const index = this.#current;
         const message = { ...request, path, headers: (attempts > 1 && request.retryHeaders) || request.headers };
-        const result = await this.#attempt(index, message, credentials, hold + attempt, call.signal);
+        const result = await this.#attempt(index, message, credentials, hold + attempt, signal);
         if (result instanceof Reply) {
           const { status } = result;
           if (status < 300 || status === (request.accepts ?? 304)) return result;
@@ -103,16 +102,16 @@ class Cluster {
           failures.set(index, { problem: `responded with ${summary}`, isTls: false });
         } else {
           inDoubt ||= request.method !== "GET" && result.wasSent;
-          if (!call.signal.aborted || !failures.has(index)) failures.set(index, result);
+          if (!signal.aborted || !failures.has(index)) failures.set(index, result);
         }
         // A cancelled request says nothing about its node.
-        if (call.signal.aborted && call.signal.reason !== expiry) break;
+        if (signal.aborted && signal.reason !== expiry) break;
         if (this.#current === index) this.#current = (index + 1) % endpoints.length;
         // Waiting does not fix a wrong CA.
         if (endpoints.every((_, node) => failures.get(node)?.isTls)) call.abort(expiry);
-        if (attempts % endpoints.length === 0) await sleep(backoff(attempts / endpoints.length), call.signal);
+        if (attempts % endpoints.length === 0) await sleep(backoff(attempts / endpoints.length), signal);
       }
-      if (call.signal.reason !== expiry) throw aborted(call.signal, inDoubt);
+      if (signal.reason !== expiry) throw aborted(signal, inDoubt);
       const causes = [...failures].map(([node, { problem }]) => `${endpoints[node].origin} ${problem}`);
       throw new ParleyError("unavailable", `no node could serve the request: ${causes.join("; ")}`, { inDoubt });
     } finally {
@@ -130,41 +129,37 @@ class Cluster {
    */
   async #attempt(index, request, credentials, timeout, signal) {
     const { endpoints } = this.settings;
-    const attempt = childOf(signal);
-    setMaxListeners(0, attempt.signal);
-    if (endpoints.length > 1) void this.#leaveIfSilent(index, request.quiet ?? request.hold ?? 0, credentials, attempt);
-    const result = await this.#transport.exchange(endpoints[index], request, credentials, timeout, attempt.signal);
-    attempt.abort();
+    const ending = new AbortController();
+    const attempt = anyOf(signal, ending.signal);
+    const quiet = request.quiet ?? request.hold ?? 0;
+    if (endpoints.length > 1) void this.#untilSilent(index, quiet, credentials, attempt).then(() => ending.abort());
+    const result = await this.#transport.exchange(endpoints[index], request, credentials, timeout, attempt);
+    ending.abort();
     return result;
   }
 
   /**
-   * A timeout cannot tell a slow request from a silent node. An overdue request moves only if its node is not ready
-   * and another one is, so a slow network or a busy client moves nothing.
+   * Resolves when a request should move to another node, or when the signal aborts. A timeout cannot tell a slow
+   * request from a silent node. An overdue request moves only if its node is not ready and another one is, so a slow
+   * network or a busy client moves nothing.
    *
-   * @type {(index: number, quiet: number, credentials: Credentials, attempt: AbortController) => Promise<void>}
+   * @type {(index: number, quiet: number, credentials: Credentials, signal: AbortSignal) => Promise<void>}
    */
-  async #leaveIfSilent(index, quiet, { tls }, attempt) {
+  async #untilSilent(index, quiet, { tls }, signal) {
     const { endpoints } = this.settings;
     const probe = async (/** @type {number} */ node, /** @type {number} */ timeout) => {
       const readyz = { method: "GET", path: "/readyz" };
-      const result = await this.#transport.exchange(
-        endpoints[node],
-        readyz,
-        { token: undefined, tls },
-        timeout,
-        attempt.signal,
-      );
+      const result = await this.#transport.exchange(endpoints[node], readyz, { token: undefined, tls }, timeout, signal);
       if (result instanceof Reply && result.status < 500) return node;
       throw new Error("the node is not ready");
     };
-    for (let delay = quiet + SUSPECT_AFTER; await sleep(delay, attempt.signal); delay = PROBE_INTERVAL) {
+    for (let delay = quiet + SUSPECT_AFTER; await sleep(delay, signal); delay = PROBE_INTERVAL) {
       const ready = await probe(index, SUSPECT_AFTER)
         .catch(() => Promise.any(endpoints.map((_, node) => probe(node, PROBE_INTERVAL))))
         .catch(() => index);
       if (ready !== index) {
         if (this.#current === index) this.#current = ready;
-        attempt.abort();
+        return;
       }
     }
   }

@@ -1,5 +1,5 @@
 "use strict";
-const { isMainThread } = require("./builtins.js").workerThreads;
+const { isMainThread } = process.getBuiltinModule("node:worker_threads");
 
 /**
  * Finds out how the process ends, without changing its exit code or what it prints.

@@ -1,5 +1,5 @@
 "use strict";
-const { Worker } = require("./builtins.js").workerThreads;
+const { Worker } = process.getBuiltinModule("node:worker_threads");
 const { requestOptions } = require("./transport.js");
 
 /** Tries the nodes in turn. The source is a string, because a bundler would leave a separate file behind. */

@@ -1,7 +1,7 @@
 "use strict";
-const { randomUUID } = require("./builtins.js").crypto;
+const { randomUUID } = process.getBuiltinModule("node:crypto");
 const { ParleyError, aborted, hasCode, messageOf } = require("./errors.js");
-const { childOf, sleep } = require("./signals.js");
+const { anyOf, sleep } = require("./signals.js");
 
 /** A node that has lost its majority still serves a watch, so it is probed before the poll's time is up. */
 const WATCH_QUIET = 4000;
@@ -92,11 +92,11 @@ class Keys {
    * @returns {AsyncGenerator<api.KeyChange>}
    */
   async *#follow(prefix, from, first, closed, signal) {
-    const stop = childOf(closed, this.#cluster.closed, signal);
+    const stop = anyOf(closed, this.#cluster.closed, signal);
     try {
-      for await (const page of followPages(this.#cluster, prefix, from, first, stop.signal)) {
+      for await (const page of followPages(this.#cluster, prefix, from, first, stop)) {
         for (const event of page.events) {
-          if (stop.signal.aborted) break;
+          if (stop.aborted) break;
           yield event.type === "put"
             ? { type: "put", ...decodeEntry(event) }
             : { type: "delete", key: event.key, revision: BigInt(page.revision) };
@@ -104,8 +104,6 @@ class Keys {
       }
     } catch (error) {
       if (!hasCode(error, "aborted")) throw error;
-    } finally {
-      stop.abort();
     }
     if (signal?.aborted) throw aborted(signal);
   }

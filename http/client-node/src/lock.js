@@ -1,5 +1,5 @@
 "use strict";
-const { randomUUID } = require("./builtins.js").crypto;
+const { randomUUID } = process.getBuiltinModule("node:crypto");
 const { ParleyError, hasCode, messageOf } = require("./errors.js");
 const { checkDuration, checkName } = require("./settings.js");
 const { sleep } = require("./signals.js");

@@ -1,5 +1,5 @@
 "use strict";
-const { randomUUID } = require("./builtins.js").crypto;
+const { randomUUID } = process.getBuiltinModule("node:crypto");
 const { ParleyError, hasCode, messageOf } = require("./errors.js");
 const { parseObject } = require("./json.js");
 const { Keys, locate } = require("./keys.js");

@@ -64,11 +64,7 @@ const membersOf = (section) =>
   Object.entries(isSection(section) ? section : {}).map(([key, value]) => ({ key, value }));
 
 /** @type {<M extends {key: string}>(members: M[]) => Map<string, M[]>} */
-function groupBySpelling(members) {
-  const groups = new Map();
-  for (const member of members) groups.set(fold(member.key), [...(groups.get(fold(member.key)) ?? []), member]);
-  return groups;
-}
+const groupBySpelling = (members) => Map.groupBy(members, ({ key }) => fold(key));
 
 /** @param {api.Values} tree */
 function hasRivalSpellings(tree) {

@@ -1,6 +1,6 @@
 "use strict";
-const { randomUUID } = require("./builtins.js").crypto;
-const { readFileSync } = require("./builtins.js").fs;
+const { randomUUID } = process.getBuiltinModule("node:crypto");
+const { readFileSync } = process.getBuiltinModule("node:fs");
 const { ParleyError, messageOf } = require("./errors.js");
 const { sendAtExit } = require("./farewell.js");
 const { Instance } = require("./instance.js");
@@ -215,7 +215,8 @@ class Session {
 
 /** A name that all workers of one primary process share, as in pm2's cluster mode. Empty in any other process. */
 function parentId() {
-  if (!(/** @type {{isWorker?: boolean}} */ (require("./builtins.js").cluster).isWorker)) return "";
+  // Loading this module reads variables that the program may not have set when it imports the library.
+  if (!process.getBuiltinModule("node:cluster").isWorker) return "";
   try {
     // A restarted container has the same process ids, but other start times.
     const fields = readFileSync(`/proc/${process.ppid}/stat`, "utf8")

@@ -1,13 +1,12 @@
 "use strict";
-const { fs, os } = require("./builtins.js");
+const fs = process.getBuiltinModule("node:fs/promises");
+const os = process.getBuiltinModule("node:os");
 const { ParleyError } = require("./errors.js");
 
 const NAME = /^[A-Za-z0-9][\w.-]{0,127}$/;
 const LABEL = /^([A-Za-z0-9][A-Za-z0-9.-]{0,252}\/)?[A-Za-z0-9][\w.-]{0,127}=[A-Za-z0-9][\w.-]{0,127}$/;
 const NAME_RULE = "1 to 128 letters, digits, dots, dashes or underscores, starting with a letter or digit";
 const TOKEN_LINE = /^(?:Authorization: Bearer ([!-~]+)|(e[wy][\w-]*\.[\w-]*\.[\w-]*))$/;
-/** OpenSSL's trust settings in DER: a list of trusted purposes, of which serverAuth is the only one. */
-const TRUSTED_FOR_SERVERS = Buffer.from("300c300a06082b06010505070301", "hex");
 
 /** @typedef {ReturnType<typeof resolveSettings>} Settings */
 
@@ -44,12 +43,8 @@ function resolveSettings(options, env) {
 /** @param {string} text */
 function parseEndpoint(text) {
   if (text.includes("@")) throw new TypeError("an endpoint must not contain credentials; use PARLEY_ACCESS_FILE");
-  try {
-    const url = new URL(text.includes("://") ? text.trim() : `http://${text.trim()}`);
-    if (/^https?:$/.test(url.protocol)) return url;
-  } catch {
-    // Refused below.
-  }
+  const url = URL.parse(text.includes("://") ? text.trim() : `http://${text.trim()}`);
+  if (url && /^https?:$/.test(url.protocol)) return url;
   throw new TypeError(`an endpoint must be a URL such as http://127.0.0.1:7070, but is "${text}"`);
 }
 
@@ -103,26 +98,15 @@ async function readCredentials(settings) {
   const cert = await read("PARLEY_CERTIFICATE_FILE", settings.certificateFile);
   const key = (await read("PARLEY_CERTIFICATE_KEY_FILE", settings.certificateKeyFile)) ?? cert;
   const password = await read("PARLEY_CERTIFICATE_PASSWORD_FILE", settings.certificatePasswordFile);
-  const tls = { ca: ca && asTrustAnchors(ca), cert, key, passphrase: password?.split(/\r?\n/)[0] };
+  // The CA file may hold an intermediate authority without its root.
+  const tls = { ca, allowPartialTrustChain: ca !== undefined, cert, key, passphrase: password?.split(/\r?\n/)[0] };
   return { token: line?.[1] ?? line?.[2], tls };
 }
-
-/**
- * OpenSSL trusts an intermediate authority without its root only if the certificate is marked as trusted. The option
- * allowPartialTrustChain has the same effect, but Node.js 18 lacks it.
- *
- * @param {string} pem
- */
-const asTrustAnchors = (pem) =>
-  pem.replace(/BEGIN CERTIFICATE-----([^-]+)-----END/g, (_, base64) => {
-    const marked = Buffer.concat([Buffer.from(base64, "base64"), TRUSTED_FOR_SERVERS]).toString("base64");
-    return `BEGIN TRUSTED CERTIFICATE-----\n${marked.replace(/.{1,64}/g, "$&\n")}-----END TRUSTED`;
-  });
 
 /** @type {(variable: string, file: string | undefined) => Promise<string | undefined>} */
 async function read(variable, file) {
   if (!file) return undefined;
-  return fs.promises.readFile(file, "utf8").catch((error) => {
+  return fs.readFile(file, "utf8").catch((error) => {
     // A token in place of a file's name is an easy mistake to make.
     const shown = /Bearer |^parley_|^e[wy][\w-]*\.[\w-]*\./.test(file) ? "(it looks like a token)" : file;
     throw new ParleyError("bad-credentials", `cannot read ${variable} ${shown}: ${error.code}`);

@@ -1,23 +1,12 @@
 "use strict";
-const { timers } = require("./builtins.js");
+const timers = process.getBuiltinModule("node:timers/promises");
 
 /**
- * A controller that also aborts with any of the parents. Aborting it removes its listeners from them, so the caller
- * always aborts it in the end. Node.js 18 lacks AbortSignal.any.
+ * Aborts with any of the signals that are given. Until then it stays in memory for as long as it has a listener.
  *
- * @param {...(AbortSignal | undefined)} parents
+ * @param {...(AbortSignal | undefined)} signals
  */
-function childOf(...parents) {
-  const child = new AbortController();
-  for (const parent of parents) {
-    if (!parent || child.signal.aborted) continue;
-    const follow = () => child.abort(parent.reason);
-    parent.addEventListener("abort", follow);
-    child.signal.addEventListener("abort", () => parent.removeEventListener("abort", follow));
-    if (parent.aborted) follow();
-  }
-  return child;
-}
+const anyOf = (...signals) => AbortSignal.any(signals.filter((signal) => !!signal));
 
 /**
  * Resolves to true after the delay, or to false as soon as the signal aborts.
@@ -56,5 +45,5 @@ class Monitor {
 }
 
 exports.Monitor = Monitor;
-exports.childOf = childOf;
+exports.anyOf = anyOf;
 exports.sleep = sleep;

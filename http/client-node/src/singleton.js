@@ -2,7 +2,7 @@
 const { hasCode, messageOf } = require("./errors.js");
 const { ELECTION, Lock, acquire, checkTtl } = require("./lock.js");
 const { checkFunction, checkName } = require("./settings.js");
-const { childOf, sleep } = require("./signals.js");
+const { anyOf, sleep } = require("./signals.js");
 const { RETRY_DELAY_MAX, retryDelay } = require("./task.js");
 
 /**
@@ -36,14 +36,14 @@ function singleton(cluster, name, run, ttl) {
     });
     task.succeeded();
     followLoss(leadership, task);
-    const stop = childOf(leadership.signal, task.signal);
+    const stop = anyOf(leadership.signal, task.signal);
     const began = performance.now();
     try {
       // The pause lets the caller receive the task first, to which the function may refer.
-      if (await sleep(0, stop.signal)) await run(withSignal(leadership, stop.signal));
+      if (await sleep(0, stop)) await run(withSignal(leadership, stop));
       crashes = 0;
     } catch (error) {
-      if (!isAbortOf(stop.signal, error)) {
+      if (!isAbortOf(stop, error)) {
         task.warn(`has failed: ${messageOf(error)}`);
         crashes = performance.now() - began < RETRY_DELAY_MAX ? crashes + 1 : 1;
       }

@@ -1,6 +1,6 @@
 "use strict";
 const { aborted, hasCode, messageOf } = require("./errors.js");
-const { Monitor, childOf, sleep } = require("./signals.js");
+const { Monitor, anyOf, sleep } = require("./signals.js");
 
 const START_TIMEOUT = 5000;
 const RETRY_DELAY_MAX = 30_000;
@@ -17,7 +17,7 @@ const RETRY_DELAY_MAX = 30_000;
 class Task {
   #cluster;
   #work;
-  #stop;
+  #stop = new AbortController();
   #monitor = new Monitor();
   #hasStarted = false;
   #hasStopped = false;
@@ -33,8 +33,7 @@ class Task {
   constructor(cluster, work, ...parents) {
     this.#cluster = cluster;
     this.#work = work;
-    this.#stop = childOf(...parents);
-    this.signal = this.#stop.signal;
+    this.signal = anyOf(this.#stop.signal, ...parents);
     this.signal.addEventListener("abort", () => this.#monitor.notify());
     void this.#repeat();
     this.ended = this.#end();

@@ -1,11 +1,12 @@
 "use strict";
-const { http, https } = require("./builtins.js");
+const http = process.getBuiltinModule("node:http");
+const https = process.getBuiltinModule("node:https");
+const { urlToHttpOptions } = process.getBuiltinModule("node:url");
 const { ParleyError } = require("./errors.js");
 const { parseObject } = require("./json.js");
 
 const BODY_BYTES_MAX = 64 * 1024 * 1024;
-// Without autoSelectFamily, Node.js 18 tries only the first address of a name such as localhost.
-const AGENT_OPTIONS = { keepAlive: true, maxFreeSockets: 16, autoSelectFamily: true };
+const AGENT_OPTIONS = { keepAlive: true, maxFreeSockets: 16 };
 
 /** A node's complete response. */
 class Reply {
@@ -119,16 +120,12 @@ class Transport {
 }
 
 /**
- * Spells out the URL, because https.request of Node.js 18 would otherwise ignore the option `path`.
- *
  * @param {URL} node
  * @param {Message} message
  * @param {import("./settings.js").Credentials} credentials
  */
 const requestOptions = (node, { method, path, headers }, { token, tls }) => ({
-  protocol: node.protocol,
-  hostname: node.hostname.replace(/^\[|\]$/g, ""),
-  port: node.port,
+  ...urlToHttpOptions(node),
   method,
   path: node.pathname.replace(/\/+$/, "") + path,
   headers: { ...headers, ...(token && { Authorization: `Bearer ${token}` }) },

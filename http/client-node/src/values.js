@@ -70,8 +70,8 @@ function reasonFor(thrown, configurations) {
       const name = path.map((segment) => String(typeof segment === "object" ? segment.key : segment)).join(".");
       return (name && `${name}: `) + mask(message, values);
     });
-    // The round trip replaces half a surrogate pair, which could not be percent-encoded.
-    return Buffer.from(reasons.join("; ").slice(0, REASON_CHARS_MAX)).toString();
+    // Half a surrogate pair could not be percent-encoded.
+    return reasons.join("; ").slice(0, REASON_CHARS_MAX).toWellFormed();
   } catch {
     return "the program threw something that is not an error";
   }

@@ -1,10 +1,10 @@
 "use strict";
 const assert = require("node:assert/strict");
 const fs = require("node:fs");
+const { describe, it } = require("node:test");
 const { inspect } = require("node:util");
 const { z } = require("zod");
 const { clientOf, eventually, fakeNode, problem, sleep, temporaryFile } = require("./fake-node.js");
-const { describe, it } = require("./harness.js");
 
 const schema = z.object({ pool: z.int({ error: ({ input }) => `not an integer: ${input}` }) });
 
@@ -42,7 +42,7 @@ async function bind(t, node, options, clientOptions) {
   return { client, config, seen };
 }
 
-describe("a binding", () => {
+describe("a binding", { concurrency: true }, () => {
   it("follows changes, reports them, and leaves in order", async (t) => {
     const node = await configNode(t);
     const { client, config, seen } = await bind(t, node, { schema }, { labels: { zone: "a" } });

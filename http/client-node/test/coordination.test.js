@@ -2,13 +2,13 @@
 // What the conformance suite cannot provoke on a real cluster.
 const assert = require("node:assert/strict");
 const { once } = require("node:events");
+const { describe, it } = require("node:test");
 const { clientOf, eventually, fakeNode, problem } = require("./fake-node.js");
-const { describe, it } = require("./harness.js");
 
 const granted = () => ({ body: { id: "9", token: 7 } });
 const count = (node, method) => node.requests.filter((request) => request.method === method).length;
 
-describe("coordination", () => {
+describe("coordination", { concurrency: true }, () => {
   it("a change carries exact numbers and its options, and reports pending nodes", async (t) => {
     const node = await fakeNode(t, () => ({
       status: 202,

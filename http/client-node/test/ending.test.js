@@ -3,8 +3,8 @@
 const assert = require("node:assert/strict");
 const { spawn } = require("node:child_process");
 const { once } = require("node:events");
+const { it } = require("node:test");
 const { fakeNode } = require("./fake-node.js");
-const { it } = require("./harness.js");
 
 const TERMINATE = "process.kill(process.pid, 'SIGTERM')";
 const EXIT_LATER = "() => setTimeout(process.exit, 1000, 7)";

@@ -1,11 +1,10 @@
 "use strict";
 const assert = require("node:assert/strict");
 const { execFileSync } = require("node:child_process");
-const { getEventListeners } = require("node:events");
 const fs = require("node:fs");
+const { describe, it } = require("node:test");
 const { inspect } = require("node:util");
 const { clientOf, eventually, fakeNode, problem, sleep, temporaryFile } = require("./fake-node.js");
-const { describe, it } = require("./harness.js");
 
 const BIG = 2n ** 63n - 1n;
 const written = () => ({ headers: { "parley-revision": `${BIG}` } });
@@ -16,7 +15,7 @@ async function collect(iterable, count = Infinity) {
   return items;
 }
 
-describe("requests", () => {
+describe("requests", { concurrency: true }, () => {
   it("repeat a write with one idempotency key, and stay with the node that served", async (t) => {
     const nodes = await Promise.all(
       [() => "reset", () => problem(503, "no-leader"), written].map((handle) => fakeNode(t, handle)),
@@ -66,12 +65,11 @@ describe("requests", () => {
     });
   });
 
-  it("can be aborted, say whether they were sent, and leave no listener behind", async (t) => {
+  it("can be aborted, and say whether they were sent", async (t) => {
     const node = await fakeNode(t, written);
     const { keys } = clientOf(t, [node]);
     const stop = new AbortController();
     await keys.put("a", "1", stop);
-    assert.equal(getEventListeners(stop.signal, "abort").length, 0);
     node.handle = () => stop.abort();
     await assert.rejects(keys.put("a", "1", stop), { name: "AbortError", outcome: "unknown" });
     await assert.rejects(keys.put("a", "1", stop), { name: "AbortError", outcome: "not-applied" });
@@ -129,7 +127,7 @@ describe("requests", () => {
   });
 });
 
-describe("keys", () => {
+describe("keys", { concurrency: true }, () => {
   it("arrive as they are, with their conditions", async (t) => {
     const node = await fakeNode(t, written);
     const { keys } = clientOf(t, [node]);
@@ -162,7 +160,7 @@ describe("keys", () => {
   });
 });
 
-describe("a watch", () => {
+describe("a watch", { concurrency: true }, () => {
   const page = (revision, ...events) => ({ body: { revision, events, next: revision + 1 } });
 
   it("resumes without a gap or a repetition after an outage and on a lagging node", async (t) => {

@@ -1,7 +1,7 @@
 "use strict";
 const assert = require("node:assert/strict");
+const { describe, it } = require("node:test");
 const { clientOf, eventually, fakeNode, problem, sleep } = require("./fake-node.js");
-const { describe, it } = require("./harness.js");
 
 const TOKEN = 2n ** 63n - 1n;
 const granted = { status: 201, body: `{"token":${TOKEN}}` };
@@ -19,7 +19,7 @@ async function lockNode(t) {
   return Object.assign(node, { acquire: () => granted, renew: () => ({}), revoked: [] });
 }
 
-describe("a lock", () => {
+describe("a lock", { concurrency: true }, () => {
   it("has an exact token, outlives its TTL, and is released with its client", async (t) => {
     const node = await lockNode(t);
     const client = clientOf(t, [node]);

@@ -3,10 +3,10 @@ const assert = require("node:assert/strict");
 const { execFile } = require("node:child_process");
 const fs = require("node:fs");
 const path = require("node:path");
+const { it } = require("node:test");
 const { promisify } = require("node:util");
 const esbuild = require("esbuild-wasm");
 const { fakeNode, temporaryFile } = require("./fake-node.js");
-const { it } = require("./harness.js");
 
 const library = path.dirname(__dirname);
 

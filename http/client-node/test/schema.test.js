@@ -1,9 +1,9 @@
 "use strict";
 const assert = require("node:assert/strict");
+const { it } = require("node:test");
 const { z } = require("zod");
 const { fakeBinding } = require("../src/client.js");
 const { clientOf, fakeNode, temporaryFile } = require("./fake-node.js");
-const { it } = require("./harness.js");
 
 const mainPool = z.object({ maxSize: z.int(), minSize: z.int(), hostNames: z.array(z.string()) });
 const schema = z.object({ mainPool, units: z.record(z.string(), z.int()) });

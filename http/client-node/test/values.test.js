@@ -1,10 +1,10 @@
 "use strict";
 const assert = require("node:assert/strict");
+const { it } = require("node:test");
 const { Instance } = require("../src/instance.js");
 const { parseObject } = require("../src/json.js");
 const { resolveSettings } = require("../src/settings.js");
 const { nest, reasonFor } = require("../src/values.js");
-const { it } = require("./harness.js");
 
 it("only integers that a number would round become bigints", () => {
   const text = '{"a":[-9007199254740993,9007199254740991],"b":"\\"12345678901234567890","c":0.12345678901234567890}';
@@ -12,6 +12,12 @@ it("only integers that a number would round become bigints", () => {
     a: [-9007199254740993n, 9007199254740991],
     b: '"12345678901234567890',
     c: 0.12345678901234568,
+  });
+  assert.deepEqual(parseObject('{"a":9007199254740992,"b":1e21,"c":9007199254740993.0,"d":"9007199254740993"}'), {
+    a: 9007199254740992n,
+    b: 1e21,
+    c: 9007199254740992,
+    d: "9007199254740993",
   });
   for (const wrong of ["<html>", "[]", "null"]) assert.equal(parseObject(wrong), undefined);
 });
