@@ -1,3 +1,4 @@
+/// <reference lib="esnext.disposable" />
 // All durations are in milliseconds. Revisions and fencing tokens have 64 bits, and are therefore bigints.
 
 export interface ClientOptions {
@@ -54,6 +55,8 @@ export class Client {
   instances(service: string, onChange?: (addresses: string[]) => unknown, options?: Abortable): Promise<Instances>;
   /** Closes the tasks and bindings, releases the locks, ends the watches, and aborts all other calls. Never fails. */
   close(): Promise<void>;
+  /** Calls `close` at the end of an `await using` block. */
+  [Symbol.asyncDispose](): Promise<void>;
 }
 
 /** An application's configuration as nested objects. An integer that a number would round is a bigint. */
@@ -96,6 +99,8 @@ export interface Binding<T> {
   reject(reason: string): boolean;
   /** Ends the updates, and tells the cluster that this instance leaves. Never fails. */
   close(): Promise<void>;
+  /** Calls `close` at the end of an `await using` block. */
+  [Symbol.asyncDispose](): Promise<void>;
 }
 
 /** Makes a binding of given values for a unit test. It runs `schema` and `onChange` as `bind` does, without a node. */
@@ -148,6 +153,8 @@ export interface TaskOptions {
 export interface Task {
   /** Waits for a running callback, which therefore must not await this, and resigns or deregisters. Never fails. */
   close(): Promise<void>;
+  /** Calls `close` at the end of an `await using` block. */
+  [Symbol.asyncDispose](): Promise<void>;
 }
 
 /** One period of leadership. It fences a write as a lock does. */
@@ -197,6 +204,8 @@ export interface Keys {
 export interface Watch extends AsyncIterable<KeyChange> {
   /** Ends the loop without an error. */
   close(): void;
+  /** Calls `close` at the end of a `using` or `await using` block. */
+  [Symbol.dispose](): void;
 }
 
 export interface LockOptions {
@@ -218,6 +227,8 @@ export interface Lock {
   readonly signal: AbortSignal;
   /** Never fails: if no node can be reached, the lock is released after its time to live. */
   release(): Promise<void>;
+  /** Calls `release` at the end of an `await using` block. */
+  [Symbol.asyncDispose](): Promise<void>;
 }
 
 export class ParleyError extends Error {

@@ -89,6 +89,10 @@ class Binding {
     return (this.#closing ??= Promise.resolve().then(() => this.#session.close(isStopRequested())));
   }
 
+  [Symbol.asyncDispose]() {
+    return this.close();
+  }
+
   /**
    * Resolves once the program has accepted its first values.
    *

@@ -89,7 +89,8 @@ class Client {
     this.#tasks.add(task);
     this.#track(task.ended.then(() => this.#tasks.delete(task)));
     await task.started();
-    return { close: () => task.close() };
+    const close = () => task.close();
+    return { close, [Symbol.asyncDispose]: close };
   }
 
   /** @param {api.Lock} lock */
@@ -112,6 +113,10 @@ class Client {
     this.#closing.abort(new Error("the client is closed"));
     await Promise.all(this.#lifetimes);
     this.#cluster.close();
+  }
+
+  [Symbol.asyncDispose]() {
+    return this.close();
   }
 }
 

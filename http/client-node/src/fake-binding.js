@@ -37,6 +37,7 @@ async function fakeBinding(first, { schema, onChange } = {}) {
       return false;
     },
     async close() {},
+    async [Symbol.asyncDispose]() {},
   };
   await binding.set(first);
   return binding;

@@ -78,7 +78,8 @@ class Keys {
     const first = await poll(this.#cluster, watchPath(prefix) + start, 0, signal);
     const closing = new AbortController();
     const changes = this.#follow(prefix, BigInt(from ?? 0), first, closing.signal, signal);
-    return { [Symbol.asyncIterator]: () => changes, close: () => closing.abort() };
+    const close = () => closing.abort();
+    return { [Symbol.asyncIterator]: () => changes, close, [Symbol.dispose]: close };
   }
 
   /**

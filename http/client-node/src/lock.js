@@ -148,6 +148,10 @@ class Lock {
     return (this.#revocation ??= this.#lease.revoke());
   }
 
+  [Symbol.asyncDispose]() {
+    return this.release();
+  }
+
   /**
    * Renews the lease of a lost lock one more time, as soon as a node responds. The cluster may have kept the lease
    * through an outage. The holder then has one TTL to stop its work, and cannot block a successor for longer.

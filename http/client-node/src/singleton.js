@@ -73,6 +73,7 @@ const withSignal = (term, signal) => ({
     return term.held;
   },
   release: () => term.release(),
+  [Symbol.asyncDispose]: () => term.release(),
 });
 
 /** @type {(signal: AbortSignal, error: any) => boolean} */

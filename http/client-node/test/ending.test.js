@@ -16,6 +16,7 @@ const LIKE_SIGNAL_EXIT = `process.on("SIGTERM", function handle() {
 
 for (const [name, program, status, report, isStable = false] of [
   ["a crash after closing", "await client.close(); throw new Error('no pool')", 1, "rejected"],
+  ["a crash inside `await using`", "await using used = client; throw new Error('no pool')", 1, "rejected"],
   ["a crash with code 0", "process.on('uncaughtException', () => process.exit(0)); throw new Error()", 0, "rejected"],
   ["the end of the event loop", "await client.close()", 0, "orderly"],
   ["a handler that exits with 1", `process.once("SIGTERM", () => process.exit(1)); ${TERMINATE}`, 1, "orderly"],

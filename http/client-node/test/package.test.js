@@ -15,12 +15,15 @@ import { Client, ParleyError } from "parley-client";
 import { z } from "zod";
 
 export async function use(parley: Client, error: unknown) {
-  const config = await parley.bind("orders", { schema: z.object({ pool: z.int() }), onChange: ({ pool }) => pool + 1 });
+  await using own = new Client();
+  await using config = await own.bind("orders", { schema: z.object({ pool: z.int() }), onChange: ({ pool }) => pool + 1 });
   // @ts-expect-error: the schema gives the values their type
   const wrong: string = config.current.pool;
-  const lock = await parley.lock("printer");
+  await using task = await parley.instances("orders");
+  await using lock = await parley.lock("printer");
   const revision: bigint = await parley.keys.put("a", "1", { lock });
-  for await (const change of await parley.keys.watch("a", { from: revision })) if (change.type === "put") change.value;
+  using watch = await parley.keys.watch("a", { from: revision });
+  for await (const change of watch) if (change.type === "put") change.value;
   return error instanceof ParleyError && error.outcome === "unknown";
 }`;
 
@@ -28,10 +31,9 @@ const PROGRAM = `
 import { createRequire } from "node:module";
 import { Client, ParleyError } from "parley-client";
 
-const parley = new Client({ endpoints: [process.argv[2]] });
+await using parley = new Client({ endpoints: [process.argv[2]] });
 const config = await parley.bind("orders");
-console.log(config.current.pool, createRequire(import.meta.url)("parley-client").ParleyError === ParleyError);
-await parley.close();`;
+console.log(config.current.pool, createRequire(import.meta.url)("parley-client").ParleyError === ParleyError);`;
 
 it("the installed package works with import, require and TypeScript, and lets the process end", async (t) => {
   const cwd = path.dirname(temporaryFile("package.json"));
@@ -45,8 +47,9 @@ it("the installed package works with import, require and TypeScript, and lets th
 
   const node = await fakeNode(t, () => ({ headers: { etag: '"1"', "parley-stable": true }, body: { pool: 20 } }));
   assert.equal((await run(process.execPath, "program.mjs", node.url)).stdout, "20 true\n");
-  const options = ["--strict", "--noEmit", "--skipLibCheck", "--module", "node16", "consumer.mts", "consumer.cts"];
-  await run(`${library}/node_modules/.bin/tsc`, ...options);
+  // This target has no Symbol.asyncDispose, so the declarations must bring it along.
+  const options = ["--strict", "--noEmit", "--skipLibCheck", "--module", "nodenext", "--target", "es2022"];
+  await run(`${library}/node_modules/.bin/tsc`, ...options, "consumer.mts", "consumer.cts");
 });
 
 it("a bundle in either module format runs alone, and reports its exit", async (t) => {
