@@ -7,6 +7,11 @@ const NAME = /^[A-Za-z0-9][\w.-]{0,127}$/;
 const LABEL = /^([A-Za-z0-9][A-Za-z0-9.-]{0,252}\/)?[A-Za-z0-9][\w.-]{0,127}=[A-Za-z0-9][\w.-]{0,127}$/;
 const NAME_RULE = "1 to 128 letters, digits, dots, dashes or underscores, starting with a letter or digit";
 const TOKEN_LINE = /^(?:Authorization: Bearer ([!-~]+)|(e[wy][\w-]*\.[\w-]*\.[\w-]*))$/;
+/** @type {Record<string, string | undefined>} */
+const ENCODING_BY_MARK = { fffe: "utf-16le", feff: "utf-16be" };
+const TEXT = { name: "text", fatal: true };
+/** Only the ASCII blocks of a PEM file count, so the comments between them may be in another encoding. */
+const PEM = { name: "PEM", fatal: false };
 
 /** @typedef {ReturnType<typeof resolveSettings>} Settings */
 
@@ -90,27 +95,35 @@ async function readCredentials(settings) {
     const expected = "one line: Authorization: Bearer parley_…, or a JWT";
     throw new ParleyError("bad-credentials", `the access file ${settings.accessFile} must contain ${expected}`);
   }
-  const ca = await read("PARLEY_CA_FILE", settings.caFile);
+  const ca = await read("PARLEY_CA_FILE", settings.caFile, PEM);
   // Node.js would take an empty file as a request to trust the public authorities.
   if (ca?.includes("CERTIFICATE-----") === false) {
     throw new ParleyError("bad-credentials", `the CA file ${settings.caFile} contains no certificate in PEM format`);
   }
-  const cert = await read("PARLEY_CERTIFICATE_FILE", settings.certificateFile);
-  const key = (await read("PARLEY_CERTIFICATE_KEY_FILE", settings.certificateKeyFile)) ?? cert;
+  const cert = await read("PARLEY_CERTIFICATE_FILE", settings.certificateFile, PEM);
+  const key = (await read("PARLEY_CERTIFICATE_KEY_FILE", settings.certificateKeyFile, PEM)) ?? cert;
   const password = await read("PARLEY_CERTIFICATE_PASSWORD_FILE", settings.certificatePasswordFile);
   // The CA file may hold an intermediate authority without its root.
   const tls = { ca, allowPartialTrustChain: ca !== undefined, cert, key, passphrase: password?.split(/\r?\n/)[0] };
   return { token: line?.[1] ?? line?.[2], tls };
 }
 
-/** @type {(variable: string, file: string | undefined) => Promise<string | undefined>} */
-async function read(variable, file) {
+/** @type {(variable: string, file: string | undefined, format?: typeof TEXT) => Promise<string | undefined>} */
+async function read(variable, file, { name, fatal } = TEXT) {
   if (!file) return undefined;
-  return fs.readFile(file, "utf8").catch((error) => {
+  const bytes = await fs.readFile(file).catch((error) => {
     // A token in place of a file's name is an easy mistake to make.
     const shown = /Bearer |^parley_|^e[wy][\w-]*\.[\w-]*\./.test(file) ? "(it looks like a token)" : file;
     throw new ParleyError("bad-credentials", `cannot read ${variable} ${shown}: ${error.code}`);
   });
+  try {
+    const text = new TextDecoder(ENCODING_BY_MARK[bytes.toString("hex", 0, 2)] ?? "utf-8", { fatal }).decode(bytes);
+    if (!text.includes("\0")) return text;
+  } catch {
+    // Refused below.
+  }
+  const cause = `is not ${name} in UTF-8, or in UTF-16 with a byte order mark`;
+  throw new ParleyError("bad-credentials", `${variable} ${file} ${cause}; save it as ${name} in UTF-8`);
 }
 
 exports.checkDuration = checkDuration;

@@ -55,16 +55,6 @@ describe("requests", { concurrency: true }, () => {
     });
   }
 
-  it("name an unreachable node, and know that nothing was written", async (t) => {
-    const node = await fakeNode(t);
-    node.stop();
-    const message = new RegExp(`${node.url} failed: .*ECONNREFUSED`);
-    await assert.rejects(clientOf(t, [node], { timeout: 1000 }).keys.put("a", "1"), {
-      message,
-      outcome: "not-applied",
-    });
-  });
-
   it("can be aborted, and say whether they were sent", async (t) => {
     const node = await fakeNode(t, written);
     const { keys } = clientOf(t, [node]);
@@ -102,28 +92,19 @@ describe("requests", { concurrency: true }, () => {
     }
   });
 
-  it("trust only the CA file, and fail at once with a wrong one", async (t) => {
-    const [right, wrong] = ["right", "wrong"].map((name) => {
-      const file = temporaryFile(name);
-      const options =
-        "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=node -addext subjectAltName=IP:127.0.0.1";
-      execFileSync("openssl", [...options.split(" "), "-keyout", `${file}.key`, "-out", file], { stdio: "pipe" });
-      return file;
-    });
-    const cert = fs.readFileSync(right);
-    const node = await fakeNode(t, written, {
-      cert,
-      key: fs.readFileSync(`${right}.key`),
-      ca: cert,
-      requestCert: true,
-    });
-    const identity = { certificateFile: right, certificateKeyFile: `${right}.key` };
-    await clientOf(t, [node], { caFile: right, ...identity }).keys.put("a", "1");
-    assert.match(node.requests[0].url, /^\/v1\/kv\/a\?/);
-    const put = clientOf(t, [node], { caFile: wrong, ...identity }).keys.put("a", "1", {
-      signal: AbortSignal.timeout(10_000),
-    });
-    await assert.rejects(put, { message: /certificate.*PARLEY_CA_FILE/, outcome: "not-applied" });
+  it("refuse a file in another encoding, and name it and the remedy", async (t) => {
+    const node = await fakeNode(t, written);
+    for (const [option, text, encoding] of [
+      ["accessFile", "Authorization: Bearer parley_one", "utf16le"],
+      ["certificateFile", "-----BEGIN CERTIFICATE-----", "utf16le"],
+      ["certificatePasswordFile", "sésame", "latin1"],
+    ]) {
+      const file = temporaryFile(option);
+      fs.writeFileSync(file, text, encoding);
+      const message = new RegExp(`${RegExp.escape(file)} .*save it as .* UTF-8`);
+      const put = clientOf(t, [node], { [option]: file }).keys.put("a", "1");
+      await assert.rejects(put, { code: "bad-credentials", message });
+    }
   });
 });
 
@@ -218,6 +199,64 @@ describe("a watch", { concurrency: true }, () => {
     node.handle = () => problem(410, "compacted");
     await assert.rejects(collect(compacted), { code: "compacted" });
   });
+});
+
+// These tests run one at a time, because waiting for openssl blocks the event loop, and would use up a short timeout.
+it("a request names an unreachable node, and knows that nothing was written", async (t) => {
+  const node = await fakeNode(t);
+  node.stop();
+  const message = new RegExp(`${node.url} failed: .*ECONNREFUSED`);
+  await assert.rejects(clientOf(t, [node], { timeout: 1000 }).keys.put("a", "1"), {
+    message,
+    outcome: "not-applied",
+  });
+});
+
+it("takes files with a byte order mark and CRLF, and a PEM file with a comment in Latin-1", async (t) => {
+  const [pem, accessFile, certificatePasswordFile] = ["pem", "access", "password"].map(temporaryFile);
+  const options = "req -x509 -newkey ed25519 -subj /CN=node -addext subjectAltName=IP:127.0.0.1 -keyout - -passout";
+  const text = execFileSync("openssl", [...options.split(" "), "pass:sésame"], { stdio: "pipe", encoding: "utf8" });
+  const tls = { cert: text, key: text, ca: text, passphrase: "sésame", requestCert: true };
+  const node = await fakeNode(t, written, tls);
+  const files = { accessFile, caFile: pem, certificateFile: pem, certificatePasswordFile };
+  for (const encode of [
+    (content) => Buffer.from(content),
+    (content) => Buffer.from(content, "utf16le"),
+    (content) => Buffer.from(content, "utf16le").swap16(),
+  ]) {
+    const save = (file, content) => fs.writeFileSync(file, encode(`\ufeff${content.replaceAll("\n", "\r\n")}`));
+    save(accessFile, "Authorization: Bearer parley_one\n");
+    save(certificatePasswordFile, "sésame\n");
+    save(pem, text);
+    await clientOf(t, [node], files).keys.put("a", "1");
+    assert.equal(node.requests.pop().headers.authorization, "Bearer parley_one");
+  }
+  fs.writeFileSync(pem, `# Zürich\n${text}`, "latin1");
+  await clientOf(t, [node], files).keys.put("a", "1");
+});
+
+it("trusts only the CA file, and fails at once with a wrong one", async (t) => {
+  const [right, wrong] = ["right", "wrong"].map((name) => {
+    const file = temporaryFile(name);
+    const options =
+      "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=node -addext subjectAltName=IP:127.0.0.1";
+    execFileSync("openssl", [...options.split(" "), "-keyout", `${file}.key`, "-out", file], { stdio: "pipe" });
+    return file;
+  });
+  const cert = fs.readFileSync(right);
+  const node = await fakeNode(t, written, {
+    cert,
+    key: fs.readFileSync(`${right}.key`),
+    ca: cert,
+    requestCert: true,
+  });
+  const identity = { certificateFile: right, certificateKeyFile: `${right}.key` };
+  await clientOf(t, [node], { caFile: right, ...identity }).keys.put("a", "1");
+  assert.match(node.requests[0].url, /^\/v1\/kv\/a\?/);
+  const put = clientOf(t, [node], { caFile: wrong, ...identity }).keys.put("a", "1", {
+    signal: AbortSignal.timeout(10_000),
+  });
+  await assert.rejects(put, { message: /certificate.*PARLEY_CA_FILE/, outcome: "not-applied" });
 });
 
 it("trusts an intermediate authority without its root, but not its sibling", async (t) => {
