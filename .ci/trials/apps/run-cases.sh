@@ -55,11 +55,7 @@ variables() {
   diff -u --label stored <(echo "$stored") --label sh <(sh -ac '. "$0"; exec node -e "$1"' "$file" "$print" | jq -S "$as_stored")
   diff -u --label stored <(echo "$stored") --label dotenv \
     <(node -p 'JSON.stringify(require("dotenv").parse(fs.readFileSync(0)))' <"$file" | jq -S "$as_stored")
-  if [[ $(node --help) == *--env-file* ]]; then
-    diff -u --label stored <(echo "$stored") --label 'node --env-file' <(node --env-file="$file" -e "$print" | jq -S "$as_stored")
-  else
-    echo "Node.js $(node --version) has no --env-file"
-  fi
+  diff -u --label stored <(echo "$stored") --label 'node --env-file' <(node --env-file="$file" -e "$print" | jq -S "$as_stored")
 }
 
 # A fatal value stops its roll-out at the first program, which recovers. The other programs and the roll-outs of other layers go on.
