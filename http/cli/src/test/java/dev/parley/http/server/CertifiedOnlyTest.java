@@ -132,7 +132,8 @@ final class CertifiedOnlyTest {
     @Test
     void probesNeedNoneAndNothingElsePassesForOne() throws Exception {
         SSLContext none = showing();
-        for (String probe : List.of("/livez", "/readyz", "/readyz?consistency=stale", "/health")) {
+        for (String probe :
+                List.of("/livez", "/readyz", "/readyz?consistency=stale", "/readyz/non_learner", "/health")) {
             assertEquals(200, ask(none, "GET " + probe).status(), probe);
         }
         for (String request :

@@ -19,6 +19,7 @@ import dev.parley.store.turns.TurnDenied;
 import dev.parley.store.turns.Turns;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The JSON form of the etcd API, and the two paths by which its clients find out whom they talk to. */
 public final class GatewayResource implements Protocol {
@@ -33,6 +34,11 @@ public final class GatewayResource implements Protocol {
 
     @Override
     public List<Route> routes() {
+        return Stream.concat(ownRoutes().stream(), ProbeChecks.routes(api.node()).stream())
+                .toList();
+    }
+
+    private List<Route> ownRoutes() {
         return List.of(
                 Route.ofCalls("/v3/watch", GatewayResource::auditClass)
                         .undescribed()

@@ -3,6 +3,7 @@ package dev.parley.http.server;
 import dev.parley.coordination.tls.NodeCertificates;
 import dev.parley.coordination.tls.NodeTls;
 import dev.parley.http.etcd.EtcdFailure;
+import dev.parley.http.etcd.ProbeChecks;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.http.server.grpc.GrpcWriter;
@@ -20,7 +21,7 @@ import org.eclipse.jetty.util.Callback;
  * the probes of Kubernetes and of load balancers have none, and because a failed handshake tells a user little.
  */
 final class CertifiedOnly extends Handler.Abstract.NonBlocking {
-    static final Set<String> PROBES = Set.of("/livez", "/readyz", "/health");
+    private static final Set<String> PROBES = Set.of("/livez", "/readyz", "/health");
     private static final String DETAIL =
             "This node requires a client certificate, because tls.client-certificates is set to required. For"
                     + " the command line, set PARLEY_CERTIFICATE_FILE.";
@@ -42,7 +43,7 @@ final class CertifiedOnly extends Handler.Abstract.NonBlocking {
 
     @Override
     public boolean handle(Request request, Response response, Callback callback) {
-        if (isCertified(request) || PROBES.contains(ApiHandler.pathOf(request))) {
+        if (isCertified(request) || isProbe(ApiHandler.pathOf(request))) {
             return false;
         }
         if (request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2) {
@@ -52,6 +53,10 @@ final class CertifiedOnly extends Handler.Abstract.NonBlocking {
             errors.answer(request, response, callback, Problem.of(ProblemType.CERTIFICATE_REQUIRED, DETAIL));
         }
         return true;
+    }
+
+    static boolean isProbe(String path) {
+        return PROBES.contains(path) || ProbeChecks.isCheck(path);
     }
 
     /**

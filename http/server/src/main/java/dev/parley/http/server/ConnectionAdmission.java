@@ -117,7 +117,7 @@ final class ConnectionAdmission extends Handler.Abstract.NonBlocking {
             response.getHeaders().put(HttpFields.CONNECTION_CLOSE);
         }
         boolean isLongLived = isLongLived(path, request.getHeaders());
-        if (CertifiedOnly.PROBES.contains(path) || (!isLongLived && admitOverflow(request))) {
+        if (CertifiedOnly.isProbe(path) || (!isLongLived && admitOverflow(request))) {
             return false;
         }
         Problem full = HeapShare.tooManyConnections(
@@ -146,7 +146,7 @@ final class ConnectionAdmission extends Handler.Abstract.NonBlocking {
      */
     void claim(Request request, Response response, Claimant claimant) {
         String path = ApiHandler.pathOf(request);
-        if (claimant.user().isEmpty() || path.startsWith(NodesOnly.INTERNAL) || CertifiedOnly.PROBES.contains(path)) {
+        if (claimant.user().isEmpty() || path.startsWith(NodesOnly.INTERNAL) || CertifiedOnly.isProbe(path)) {
             return;
         }
         boolean isGrpc = request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2;

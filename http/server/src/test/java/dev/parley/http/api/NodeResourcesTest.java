@@ -70,7 +70,8 @@ class NodeResourcesTest {
                 200,
                 server.get("/readyz?verbose&exclude=a&exclude=b&consistency=stale")
                         .status());
-        assertEquals(400, server.get("/livez?verbose").status());
+        assertEquals(200, server.get("/livez?verbose&exclude=a&exclude=b").status());
+        assertEquals(400, server.get("/livez?verbos").status());
     }
 
     @Test

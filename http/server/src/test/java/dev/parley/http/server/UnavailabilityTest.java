@@ -54,6 +54,12 @@ class UnavailabilityTest {
             assertEquals("stale", stale.header("Parley-Consistency").orElseThrow());
             assertEquals(200, server.get("/readyz?consistency=stale").status());
             assertEquals(200, server.get("/livez").status());
+            assertEquals(503, server.get("/readyz/linearizable_read").status());
+            for (String check :
+                    List.of("/livez/serializable_read", "/readyz/serializable_read", "/readyz/data_corruption")) {
+                assertEquals("ok\n", server.get(check).body(), check);
+            }
+            assertEquals(404, server.get("/readyz/unknown").status());
             assertEquals(503, server.post("/v1/bulk", "").status());
             EVENTS.forEach(path -> comesBack(server, path));
             // what is malformed is so without a quorum too

@@ -28,7 +28,7 @@ import java.util.function.BooleanSupplier;
 
 /** {@code /v1/status}, {@code /livez} and {@code /readyz}: this node, as it sees itself. */
 public final class StatusResource implements Resource {
-    /** Readiness probes written for etcd send these parameters, which mean nothing here. */
+    /** Probes written for etcd send these parameters, which do not apply to the checks of a node. */
     private static final List<String> IGNORED_BY_PROBES = List.of("verbose", "exclude");
 
     private final HttpConfig config;
@@ -60,7 +60,7 @@ public final class StatusResource implements Resource {
 
     private Answer alive(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
-        request.params(List.of());
+        request.params(List.of(), IGNORED_BY_PROBES);
         return Answer.json(
                 200, new JsonWriter(16).object().name("alive").bool(true).end());
     }
