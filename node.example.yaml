@@ -248,7 +248,7 @@
 
   # The etcd version that the node reports to etcd clients. Change it if a tool requires a different version.
   # Text, PARLEY_ETCD_VERSION
-  #version: 3.5.30
+  #version: 3.7.5
 
   # The interval between progress notifications on idle etcd watches that request them, from 100ms to 1h.
   # A duration, PARLEY_ETCD_PROGRESS_INTERVAL

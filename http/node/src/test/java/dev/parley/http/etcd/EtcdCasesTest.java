@@ -46,10 +46,10 @@ class EtcdCasesTest {
             // A revision changes a key once.
             "txn-nested",
             List.of(7, 8, 9),
-            // etcd has the path of hashkv since 3.5. A snapshot of few keys is one piece here, and members join by
-            // themselves.
+            // etcd has the path of hashkv since 3.5, and more fields in its status since 3.6. A snapshot of few keys is
+            // one piece here, and members join by themselves.
             "cluster-and-maintenance",
-            List.of(6, 7, 13),
+            List.of(2, 6, 7, 13),
             // Current releases of etcd accept unpadded and URL-safe base64. What a client does wrong is never an error
             // of the server.
             "bad-input",
@@ -57,9 +57,9 @@ class EtcdCasesTest {
             // Current releases of etcd refuse a watch from a negative revision at once.
             "watch-errors",
             List.of(12),
-            // The paths of 3.2 are still asked for by python3-etcd3gw.
+            // /version has named the storage version since 3.6. python3-etcd3gw still uses the paths of 3.2.
             "paths",
-            List.of(5));
+            List.of(1, 5));
 
     @Test
     @Tag("extended")

@@ -7,6 +7,7 @@ import dev.parley.http.etcd.message.AlarmRequest;
 import dev.parley.http.etcd.message.AlarmRequest.AlarmAction;
 import dev.parley.http.etcd.message.AlarmResponse;
 import dev.parley.http.etcd.message.AlarmType;
+import dev.parley.http.etcd.message.DowngradeInfo;
 import dev.parley.http.etcd.message.Empty;
 import dev.parley.http.etcd.message.HashKVRequest;
 import dev.parley.http.etcd.message.HashResponse;
@@ -62,6 +63,7 @@ record ClusterCalls(EtcdNode node, StateAccess store, Headers headers) {
                     .setHeader(headers.at(view.position().revision()))
                     .setVersion(options.version())
                     .setStorageVersion(options.reportsStorageVersion() ? options.clusterVersion() : "")
+                    .setDowngradeInfo(DowngradeInfo.getDefaultInstance())
                     .setIsLearner(MemberCalls.isLearner(node.facts().voters(), node.name()))
                     .setDbSize(bytes)
                     .setDbSizeInUse(bytes)
@@ -108,7 +110,7 @@ record ClusterCalls(EtcdNode node, StateAccess store, Headers headers) {
 
     HashResponse hash(Empty request, CallScope scope) {
         HashResponse all = hashKeys(HashKVRequest.getDefaultInstance(), scope);
-        return all.toBuilder().clearCompactRevision().build();
+        return all.toBuilder().clearCompactRevision().clearHashRevision().build();
     }
 
     /** A checksum of the digest by which the nodes compare themselves. It is another one than that of an etcd with the same keys. */
@@ -130,6 +132,7 @@ record ClusterCalls(EtcdNode node, StateAccess store, Headers headers) {
                     .setHeader(headers.at(newest))
                     .setHash((int) checksum.getValue())
                     .setCompactRevision(compacted == 0 ? NEVER : compacted)
+                    .setHashRevision(revision)
                     .build();
         }
     }

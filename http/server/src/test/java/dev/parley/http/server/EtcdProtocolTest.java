@@ -122,9 +122,15 @@ class EtcdProtocolTest {
         var status = server.post("/v3/maintenance/status", "{}").json();
         assertEquals("3.6.4", status.get("version").asText());
         assertEquals("3.6.0", status.get("storageVersion").asText());
+        assertEquals("{}", status.path("downgradeInfo").toString());
+        long hashed = put("hashed");
+        put("later");
+        var hash = server.post("/v3/maintenance/hashkv", "{\"revision\":" + hashed + "}")
+                .json();
+        assertEquals(hashed, hash.path("hash_revision").asLong());
         try (TestServer byDefault = TestServer.start()) {
             assertEquals(
-                    "{\"etcdserver\":\"3.5.30\",\"etcdcluster\":\"3.5.0\"}",
+                    "{\"etcdserver\":\"3.7.5\",\"etcdcluster\":\"3.7.0\",\"storage\":\"3.7.0\"}",
                     byDefault.get("/version").body().strip());
         }
     }

@@ -286,7 +286,7 @@ public enum Setting {
     ETCD_VERSION(
             "etcd.version",
             SettingType.TEXT,
-            "3.5.30",
+            "3.7.5",
             "The etcd version that the node reports to etcd clients. Change it if a tool requires a"
                     + " different version."),
     ETCD_PROGRESS_INTERVAL(

@@ -322,7 +322,7 @@ final class NodeConfigTest {
                 new EtcdCompatibility("3.6.4", Duration.ofSeconds(5)),
                 NodeConfig.from(given).http().etcd());
         assertRefused(
-                "etcd.version must be an etcd 3 version, such as 3.5.30, was v3.6 (command line)",
+                "etcd.version must be an etcd 3 version, such as 3.7.5, was v3.6 (command line)",
                 new ConfigSources().flag("etcd.version", "v3.6"));
     }
 

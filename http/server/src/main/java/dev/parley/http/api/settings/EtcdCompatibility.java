@@ -5,12 +5,12 @@ import java.time.Duration;
 /**
  * The settings of the etcd API.
  *
- * @param version the etcd release that the node reports, such as {@code 3.5.30}. Clients choose their requests by it
+ * @param version the etcd release that the node reports, such as {@code 3.7.5}. Clients choose their requests by it
  * @param progressInterval how long a watch with {@code progress_notify} may be idle before it gets a progress notification
  */
 public record EtcdCompatibility(String version, Duration progressInterval) {
     /** The newest release whose behaviour Parley was compared with. */
-    public static final String VERSION_DEFAULT = "3.5.30";
+    public static final String VERSION_DEFAULT = "3.7.5";
 
     public static final EtcdCompatibility DEFAULT = new EtcdCompatibility(VERSION_DEFAULT, Duration.ofMinutes(10));
 
