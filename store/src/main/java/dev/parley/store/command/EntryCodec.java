@@ -33,7 +33,7 @@ import java.util.zip.CRC32C;
  */
 public final class EntryCodec {
     /** Highest level that this program reads, and writes once the cluster agreed on it. */
-    public static final int FORMAT_LEVEL = 24;
+    public static final int FORMAT_LEVEL = 25;
 
     // This table says what each format level brings. The numbers are stored in the log, so they never change.
 
@@ -103,6 +103,8 @@ public final class EntryCodec {
     public static final int LEVEL_OF_SHARES = 23;
     // Limits evict in the same order with and without access control, and the work of each command is bounded.
     public static final int LEVEL_OF_BOUNDED_WORK = 24;
+    // A user can grant a lease without an owner, and renewing such a lease needs the permission to write its keys.
+    public static final int LEVEL_OF_UNOWNED_LEASES = 25;
 
     private static final int OPEN = 1;
     private static final int BATCH = 2;

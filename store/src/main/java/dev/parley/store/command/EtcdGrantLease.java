@@ -4,6 +4,8 @@ import dev.parley.store.data.Bounds;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.LeaseId;
 import dev.parley.store.data.Limits;
+import dev.parley.store.data.RecordTail;
+import dev.parley.store.data.Tagged;
 import java.time.Duration;
 import java.util.List;
 
@@ -12,16 +14,26 @@ import java.util.List;
  *
  * @param lease its id, which may be negative; {@link LeaseId#NONE}: the cluster chooses one
  * @param ttl 1 s to {@link Limits#ETCD_LEASE_TTL_MAX}
+ * @param isUnowned whether the lease belongs to nobody instead of the user who asks, as the leases of an import do
  */
 @StoredAs(112)
-public record EtcdGrantLease(long lease, Duration ttl) implements Command.ClientCommand {
+public record EtcdGrantLease(
+        long lease,
+        Duration ttl,
+
+        @Tagged(tag = 1, level = EntryCodec.LEVEL_OF_UNOWNED_LEASES)
+        boolean isUnowned) implements Command.ClientCommand {
     public EtcdGrantLease {
         Bounds.ttl(ttl, Limits.ETCD_LEASE_TTL_MAX);
     }
 
+    public EtcdGrantLease(long lease, Duration ttl) {
+        this(lease, ttl, false);
+    }
+
     @Override
     public int sinceLevel() {
-        return EntryCodec.LEVEL_OF_ETCD;
+        return Math.max(EntryCodec.LEVEL_OF_ETCD, RecordTail.level(this));
     }
 
     @Override

@@ -300,10 +300,15 @@ public final class SystemKeys {
     }
 
     public static Bytes leased(long id, Key key) {
-        return new BinaryWriter(LEASED.size() + 8 + key.bytes().size())
+        return leased(id, key.bytes());
+    }
+
+    /** @param position a key, or the bound of a range */
+    public static Bytes leased(long id, Bytes position) {
+        return new BinaryWriter(LEASED.size() + 8 + position.size())
                 .raw(LEASED.unsafeArray())
                 .i64(id)
-                .raw(key.bytes().unsafeArray())
+                .raw(position.unsafeArray())
                 .toBytes();
     }
 

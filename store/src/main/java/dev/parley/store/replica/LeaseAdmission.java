@@ -54,7 +54,8 @@ public final class LeaseAdmission {
         if (user.isEmpty() || Access.state(state).mode() != Access.Mode.ENFORCE) {
             return Leases.count(state) < reserve.capacity() ? enqueue.get() : Optional.of(Refusal.LEASES_FULL);
         }
-        Optional<Refusal> refusal = refusal(user, state).or(enqueue);
+        Optional<Refusal> refusal =
+                refusal(user, request.submission().command(), state).or(enqueue);
         if (refusal.isEmpty()) {
             inFlight.add(user, 1);
             request.releaseWhenAnswered(inFlight.release(user, 1));
@@ -62,10 +63,14 @@ public final class LeaseAdmission {
         return refusal;
     }
 
-    private Optional<Refusal> refusal(String user, MapView state) {
+    private Optional<Refusal> refusal(String user, Command command, MapView state) {
         long total = Leases.count(state) + inFlight.total();
         if (total < reserve.max()) {
             return Optional.empty();
+        }
+        // A lease without an owner counts toward nobody's share, so one user could fill the reserve with such leases.
+        if (command instanceof EtcdGrantLease grant && grant.isUnowned()) {
+            return Optional.of(Refusal.LEASES_FULL);
         }
         var claimant =
                 new Claimant(user, Access.rights(state, user, Long.MAX_VALUE).isUnlimited());

@@ -228,18 +228,27 @@ final class BatchContext {
         comment = submission.comment();
     }
 
+    /** Who asks for the command; empty if nobody has said so. */
+    String user() {
+        return user;
+    }
+
     /** The comment that a command has in a field of its own, or else that of its submission. */
     String commentOr(String own) {
         return own.isEmpty() ? comment : own;
     }
 
-    /** Makes a lease exist as of the next revision. It belongs to whoever asks for the command. */
-    void grant(Lease lease) {
+    /**
+     * Makes a lease exist as of the next revision.
+     *
+     * @param owner empty for nobody
+     */
+    void grant(Lease lease, String owner) {
         Leases.grant(map, lease, nextRevision());
-        if (!user.isEmpty()) {
-            map.putCell(SystemKeys.leaseOwner(lease.id()), Bytes.utf8(user));
+        if (!owner.isEmpty()) {
+            map.putCell(SystemKeys.leaseOwner(lease.id()), Bytes.utf8(owner));
             if (formatLevel() >= EntryCodec.LEVEL_OF_INTEGRATIONS) {
-                Holdings.LEASES.add(map, user, 1);
+                Holdings.LEASES.add(map, owner, 1);
             }
         }
     }

@@ -50,12 +50,14 @@ final class LeaseHandler {
         if (Leases.find(run.map(), grant.lease()).isPresent()) {
             return new Outcome.LeaseExists(grant.lease());
         }
-        return grantRefusal(run).orElseGet(() -> {
+        // A lease without an owner counts toward nobody's share, so it gets no room in the reserve.
+        String owner = grant.isUnowned() ? "" : run.user();
+        return run.limitRefusal(CountedLimit.LEASES, 1, owner).orElseGet(() -> {
             PendingChanges pending = new PendingChanges(run);
-            long lease = grant.lease() == LeaseId.NONE
-                    ? pending.grant(grant.ttl(), false)
-                    : pending.grant(
-                            Lease.granted(grant.lease(), grant.ttl(), false).countedFrom(run.index()));
+            Lease granted = grant.lease() == LeaseId.NONE
+                    ? Lease.granted(Leases.newId(run.map(), run.nextRevision()), grant.ttl(), false)
+                    : Lease.granted(grant.lease(), grant.ttl(), false).countedFrom(run.index());
+            long lease = pending.grant(granted, owner);
             pending.commit(author);
             return new Outcome.LeaseGranted(lease, grant.ttl());
         });

@@ -126,7 +126,7 @@ final class LockHandler {
     private static List<Change> ownLease(BatchContext run, Acquire acquire, long id) {
         List<Change> changes = new ArrayList<>();
         if (acquire.lease() instanceof LeaseChoice.Own own) {
-            run.grant(Lease.granted(id, own.ttl(), true));
+            run.grant(Lease.granted(id, own.ttl(), true), run.user());
             changes.add(new Change(Keyspace.LEASE, Leases.keyOf(id)));
         }
         return changes;

@@ -42,6 +42,7 @@ final class PendingChanges {
     private final Map<Key, Version> after = new LinkedHashMap<>(4);
     private SortedSet<Long> ended = Collections.emptySortedSet();
     private Optional<Lease> granted = Optional.empty();
+    private String ownerOfGranted = "";
     private int weight;
     private boolean touched;
 
@@ -195,11 +196,16 @@ final class PendingChanges {
 
     /** Grants a lease with an id of the cluster's choice. At most once. */
     long grant(Duration ttl, boolean own) {
-        return grant(Lease.granted(Leases.newId(run.map(), revision()), ttl, own));
+        return grant(Lease.granted(Leases.newId(run.map(), revision()), ttl, own), run.user());
     }
 
-    /** Grants a lease, whose id must be free. At most once. */
-    long grant(Lease lease) {
+    /**
+     * Grants a lease, whose id must be free. At most once.
+     *
+     * @param owner empty for nobody
+     */
+    long grant(Lease lease, String owner) {
+        ownerOfGranted = owner;
         granted = Optional.of(lease);
         touched = true;
         return lease.id();
@@ -288,7 +294,7 @@ final class PendingChanges {
             write(changed.getKey(), changed.getValue(), changes);
         }
         granted.ifPresent(lease -> {
-            run.grant(lease);
+            run.grant(lease, ownerOfGranted);
             changes.add(new Change(Keyspace.LEASE, Leases.keyOf(lease.id())));
         });
         gains.forEach(this::resize);

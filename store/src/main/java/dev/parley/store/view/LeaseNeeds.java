@@ -2,8 +2,10 @@ package dev.parley.store.view;
 
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
+import dev.parley.store.access.Permission;
 import dev.parley.store.access.Rights;
 import dev.parley.store.access.Verb;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.LeaseId;
@@ -11,10 +13,11 @@ import dev.parley.store.data.LockName;
 import dev.parley.store.data.MapView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * The rights that it takes to use a lease. It belongs to the user who made it, who may do with it as they like: others who put keys under
- * it have agreed to that. One from the time without users belongs to those who may write what is tied to it.
+ * The permissions that are needed to use a lease. A lease belongs to the user who granted it, who needs none: others who attach keys to it
+ * have agreed to that. A lease that was imported, or granted without access control, belongs to those who may write what is attached to it.
  *
  * @param revision the newest, also of a batch that is being applied
  * @param user who asks
@@ -33,8 +36,38 @@ record LeaseNeeds(MapView view, long revision, String user) {
                 .isPresent();
     }
 
+    /** As in etcd, renewing a lease without an owner needs the permission to write each of its keys. */
     List<Need> toKeepAlive(long lease) {
-        return isOwn(lease) ? List.of() : List.of(isOfAnother(lease) ? OF_ANOTHER : OF_NOBODY);
+        if (isOwn(lease)) {
+            return List.of();
+        }
+        if (isOfAnother(lease)) {
+            return List.of(OF_ANOTHER);
+        }
+        if (ClusterState.formatLevel(view) < EntryCodec.LEVEL_OF_UNOWNED_LEASES) {
+            return List.of(OF_NOBODY);
+        }
+        Rights rights = Access.rights(view, user, revision);
+        return firstUnwritableKey(lease, rights)
+                .map(key -> List.of(OF_NOBODY, discreet(rights, Verb.WRITE, AccessKind.KEY, key)))
+                .orElse(List.of(OF_NOBODY));
+    }
+
+    /**
+     * Seeks a key in each gap between the user's permissions. Renewals are frequent and overtake other commands, so their work must not grow
+     * with the number of keys.
+     */
+    private Optional<Key> firstUnwritableKey(long lease, Rights rights) {
+        KeyRange rest = KeyRange.ALL;
+        while (true) {
+            Optional<KeyRange> gap =
+                    rights.missing(Need.of(Verb.WRITE, AccessKind.KEY, rest)).map(Permission::range);
+            Optional<Key> key = gap.flatMap(range -> Leases.firstKeyFrom(view, lease, range.start()));
+            if (key.isEmpty() || gap.orElseThrow().contains(KeyRange.single(key.get()))) {
+                return key;
+            }
+            rest = new KeyRange(key.get().bytes(), Optional.empty());
+        }
     }
 
     /** Ending a lease deletes its keys and lets go its locks, so it takes what these would take one by one. */
@@ -43,7 +76,7 @@ record LeaseNeeds(MapView view, long revision, String user) {
             return List.of();
         }
         Rights rights = Access.rights(view, user, revision);
-        List<Need> needs = new ArrayList<>(toKeepAlive(lease));
+        List<Need> needs = new ArrayList<>(List.of(isOfAnother(lease) ? OF_ANOTHER : OF_NOBODY));
         for (Key key : Leases.keys(view, lease)) {
             needs.add(discreet(rights, Verb.WRITE, AccessKind.KEY, key));
         }

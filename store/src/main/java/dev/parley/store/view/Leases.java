@@ -115,6 +115,20 @@ public final class Leases {
         return keys;
     }
 
+    /** The first key of a lease that sorts at or after a position. */
+    static Optional<Key> firstKeyFrom(MapView view, long id, Bytes position) {
+        Bytes start = SystemKeys.leased(id, position);
+        if (view.cell(start).isPresent()) {
+            return Optional.of(SystemKeys.keyOfLeased(start));
+        }
+        List<Key> first = new ArrayList<>(1);
+        view.cellsAfter(SystemKeys.leased(id), start, (name, content) -> {
+            first.add(SystemKeys.keyOfLeased(name));
+            return false;
+        });
+        return first.stream().findFirst();
+    }
+
     /** Name of a lease in {@link Keyspace#LEASE}: the id in decimal digits. */
     public static Key keyOf(long id) {
         return Key.of(Long.toString(id));

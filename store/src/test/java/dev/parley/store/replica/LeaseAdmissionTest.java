@@ -2,7 +2,9 @@ package dev.parley.store.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.parley.store.command.Command;
 import dev.parley.store.command.EntryCodec;
+import dev.parley.store.command.EtcdGrantLease;
 import dev.parley.store.command.LeaseCommand;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.StateMap;
@@ -34,8 +36,11 @@ final class LeaseAdmissionTest {
     }
 
     private Optional<Refusal> ask(String user) {
-        Submission grant =
-                Submission.of(new LeaseCommand.GrantLease(Duration.ofHours(1))).by(user);
+        return ask(user, new LeaseCommand.GrantLease(Duration.ofHours(1)));
+    }
+
+    private Optional<Refusal> ask(String user, Command command) {
+        Submission grant = Submission.of(command).by(user);
         var request =
                 new PendingRequest(grant, EntryCodec.encodeSubmission(grant), PendingRequest.NO_DEADLINE, result -> {});
         return admission.admit(request, map, () -> {
@@ -72,6 +77,16 @@ final class LeaseAdmissionTest {
         assertEquals(100, leakAtOnce("billing"));
         assertEquals(200, leakAtOnce(Submission.OPERATOR));
         assertEquals(Optional.of(Refusal.LEASES_FULL), ask("shop"));
+    }
+
+    @Test
+    void leasesWithoutAnOwnerCannotUseTheReserve() {
+        enforce();
+        exist("orders", 2_699);
+        var unowned = new EtcdGrantLease(7, Duration.ofHours(1), true);
+        assertEquals(Optional.empty(), ask("billing", unowned));
+        assertEquals(Optional.of(Refusal.LEASES_FULL), ask("billing", unowned));
+        assertEquals(Optional.empty(), ask("billing"));
     }
 
     @Test

@@ -12,6 +12,7 @@ import dev.parley.store.command.AccessCommand;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Command.LeaseChoice;
 import dev.parley.store.command.EntryCodec;
+import dev.parley.store.command.EtcdGrantLease;
 import dev.parley.store.command.EtcdTransaction;
 import dev.parley.store.command.HookCommand;
 import dev.parley.store.command.LeaderCommand;
@@ -33,6 +34,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -118,6 +120,55 @@ final class AccessHandlerTest {
         assertEquals(
                 new Outcome.Denied("write key [,orders/)"), as("orders", new Command.DeleteRange(KeyRange.ALL, true)));
         assertInstanceOf(Outcome.Deleted.class, as("orders", StateScript.deletePrefix("orders/", true)));
+    }
+
+    private void grantUnowned(long lease, String... keys) {
+        assertInstanceOf(Outcome.LeaseGranted.class, as("ann", new EtcdGrantLease(lease, Duration.ofHours(1), true)));
+        for (String key : keys) {
+            assertInstanceOf(
+                    Outcome.Stored.class, as("ann", StateScript.put(key, "", new Command.LeaseChoice.Existing(lease))));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', true",
+        "b/ b/1 b/2 d f/1, true",
+        "a b/1, false",
+        "b/1 b0, false",
+        "b/1 d d1, false",
+        "d e f/1, false",
+        "b/1 z, false"
+    })
+    void renewingAnUnownedLeaseNeedsThePermissionToWriteEachOfItsKeys(String keys, boolean isAllowed) {
+        useLevel(EntryCodec.LEVEL_OF_UNOWNED_LEASES);
+        enforce();
+        role("ann", "some", "write key b/*", "write key d", "write key f/*");
+        user("ann", "holder", "some");
+        grantUnowned(-8, "a0");
+        grantUnowned(-7, keys.isEmpty() ? new String[0] : keys.split(" ", -1));
+        grantUnowned(-6, "zz");
+
+        Outcome renewal = as("holder", new LeaseCommand.KeepLeaseAlive(-7));
+
+        if (isAllowed) {
+            assertInstanceOf(Outcome.LeaseKept.class, renewal);
+        } else {
+            assertEquals(new Outcome.Denied("write key [,b/)"), renewal, "the refusal must not reveal the key");
+        }
+    }
+
+    @Test
+    void anyWriterRenewsAnUnownedLeaseUntilTheUpgrade() {
+        useLevel(EntryCodec.LEVEL_OF_UNOWNED_LEASES - 1);
+        long epoch = script.leadUpgraded();
+        script.run(new EtcdGrantLease(7, Duration.ofHours(1)));
+        script.run(StateScript.put("other", "", new Command.LeaseChoice.Existing(7)));
+        enforce();
+        assertInstanceOf(Outcome.LeaseKept.class, as("orders", new LeaseCommand.KeepLeaseAlive(7)));
+
+        script.run(new LeaderCommand.RaiseFormatLevel(epoch, EntryCodec.LEVEL_OF_UNOWNED_LEASES));
+        assertEquals(new Outcome.Denied("write key [,orders/)"), as("orders", new LeaseCommand.KeepLeaseAlive(7)));
     }
 
     @Test

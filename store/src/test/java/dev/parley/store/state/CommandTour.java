@@ -185,8 +185,9 @@ final class CommandTour {
     }
 
     private void leasesAndLocks() {
-        long lease = ((Outcome.LeaseGranted) run(new LeaseCommand.GrantLease(HOUR))).lease();
-        long other = ((Outcome.LeaseGranted) run(new EtcdGrantLease(-7, HOUR))).lease();
+        // Only for a lease without an owner are the permissions for its keys checked.
+        long lease = ((Outcome.LeaseGranted) run(new EtcdGrantLease(-7, HOUR, true))).lease();
+        long other = ((Outcome.LeaseGranted) run(new LeaseCommand.GrantLease(HOUR))).lease();
         fill("leased/", Limits.KEYS_PER_LEASE_MAX, new LeaseChoice.Existing(lease));
         run(new LeaseCommand.KeepLeaseAlive(lease));
         run(new LeaderCommand.CheckpointLeases(

@@ -52,7 +52,9 @@ final class LeaseCalls {
             throw EtcdFailure.etcd(Code.OUT_OF_RANGE, "too large lease TTL");
         }
         Duration ttl = Duration.ofSeconds(Math.max(TTL_SECONDS_MIN, request.getTTL()));
-        return store.write(new EtcdGrantLease(request.getID(), ttl), scope, done -> switch (done.outcome()) {
+        // A lease of an anonymous caller has no owner anyway, and so need not wait for the format level.
+        boolean isUnowned = request.getUnowned() && !scope.caller().user().isEmpty();
+        return store.write(new EtcdGrantLease(request.getID(), ttl, isUnowned), scope, done -> switch (done.outcome()) {
             case Outcome.LeaseGranted granted ->
                 LeaseGrantResponse.newBuilder()
                         .setHeader(headers.at(done.revision()))

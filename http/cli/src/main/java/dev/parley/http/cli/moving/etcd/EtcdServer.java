@@ -120,8 +120,11 @@ record EtcdServer(Gateway gateway) {
         return JSON.objectNode().put(field, id);
     }
 
+    /** Grants a lease without an owner, so that the client that held it in etcd can renew it. */
     void grant(long id, long ttl) {
-        gateway.ask("/v3/lease/grant", lease("ID", id).put("TTL", ttl).toString());
+        gateway.ask(
+                "/v3/lease/grant",
+                lease("ID", id).put("TTL", ttl).put("unowned", true).toString());
     }
 
     void revoke(long id) {

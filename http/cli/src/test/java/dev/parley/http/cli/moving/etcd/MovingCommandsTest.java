@@ -117,6 +117,27 @@ final class MovingCommandsTest {
     }
 
     @Test
+    void theHolderRenewsALeaseThatAnAdministratorHasImported() throws Exception {
+        TestServer etcd = started(TestServer.start());
+        etcd.post("/v3/lease/grant", "{\"ID\":77,\"TTL\":900}");
+        etcd.put("/v1/kv/team/a?lease=77", "here");
+        parley.put("/v1/access/roles/team", "{\"permissions\":[\"write key team/*\"]}");
+        parley.put("/v1/access/users/team", "{\"roles\":[\"team\"]}");
+        String team = parley.post("/v1/access/tokens", "{\"user\":\"team\"}")
+                .json()
+                .get("token")
+                .asText();
+        Path access = Files.writeString(directory.resolve("ann"), "Authorization: Bearer " + enforceRights(parley));
+        environment.put("PARLEY_ACCESS_FILE", access.toString());
+
+        run(ExitCode.OK, "import", "etcd", "--from", "127.0.0.1:" + etcd.port(), "--prefix", "team/");
+
+        String renewal = parley.post("/v3/lease/keepalive", "{\"ID\":77}", "Authorization: Bearer " + team)
+                .body();
+        assertTrue(renewal.contains("\"TTL\""), renewal);
+    }
+
+    @Test
     void theLargestValueIsImportedAgain() {
         SingleNode node = SingleNode.forLargeValues();
         parley = TestServer.start(node.replica(), System::nanoTime);
