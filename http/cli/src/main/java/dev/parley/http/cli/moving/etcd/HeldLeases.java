@@ -50,7 +50,7 @@ final class HeldLeases implements AutoCloseable {
 
     /** Ends those that have ended in the source. @param all whether to grant those that are new there */
     void follow(boolean all) throws IOException {
-        List<Long> wanted = source.leases();
+        List<Long> wanted = all ? source.leases() : heldThatAreAlive();
         Set<Long> ended = new HashSet<>(held.keySet());
         wanted.forEach(ended::remove);
         List<Long> missing = missing();
@@ -63,6 +63,24 @@ final class HeldLeases implements AutoCloseable {
         if (all) {
             hold(wanted);
         }
+    }
+
+    /** etcd lists its leases only to a user who may read the keys of all of them. Other users must ask for each lease. */
+    private List<Long> heldThatAreAlive() throws IOException {
+        try {
+            return source.leases().stream().filter(held::containsKey).toList();
+        } catch (MovingFailure failure) {
+            if (!String.valueOf(failure.getMessage()).contains("permission denied")) {
+                throw failure;
+            }
+        }
+        List<Long> alive = new ArrayList<>();
+        for (long id : held.keySet()) {
+            if (source.lease(id).isPresent()) {
+                alive.add(id);
+            }
+        }
+        return alive;
     }
 
     /** Whether the lease is there, if need be from now on. One that has ended in the source is not. */

@@ -151,9 +151,9 @@ public final class Import {
                 applied = events.isEmpty() ? newest : events.getLast().revision();
                 apply(events, leases);
                 if (System.nanoTime() - reported >= REPORT_NANOS) {
-                    reported = System.nanoTime();
                     newest = Math.max(applied, source.server().revision(range));
                     leases.follow(prefix.isEmpty());
+                    reported = System.nanoTime(); // Checking many leases must leave time for the changes.
                     String place = "following: at revision " + applied + " of " + newest + ", " + (newest - applied)
                             + " behind";
                     if (!place.equals(said)) {

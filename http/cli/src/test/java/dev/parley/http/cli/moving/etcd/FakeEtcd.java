@@ -81,6 +81,9 @@ class FakeEtcd implements Gateway {
                         .forEach(item -> describe(item, events.addObject().putObject("kv")));
             }
             case "/v3/lease/leases" -> {
+                if (items.values().stream().anyMatch(item -> item.lease() != 0 && !readable.contains(item.key()))) {
+                    throw new MovingFailure("refused: etcdserver: permission denied", false);
+                }
                 var ids = answer.putArray("leases");
                 leases.keySet().forEach(id -> ids.addObject().put("ID", Long.toString(id)));
             }
@@ -88,6 +91,7 @@ class FakeEtcd implements Gateway {
                 Long ttl = leases.get(request.path("ID").asLong());
                 answer.put("TTL", ttl == null ? "-1" : Long.toString(ttl - 1)).put("grantedTTL", String.valueOf(ttl));
             }
+            case "/v3/lease/revoke" -> leases.remove(request.path("ID").asLong());
             case "/v3/lease/grant" ->
                 leases.put(request.path("ID").asLong(), request.path("TTL").asLong());
             default -> throw new IllegalArgumentException(path);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -101,6 +102,27 @@ class ImportTest {
         importWithoutReplacing(source, target, "shop/");
 
         assertEquals(List.of("shop/a"), target.keys());
+    }
+
+    @Test
+    void aPrefixIsFollowedByAUserWhoMayNotListTheLeases() throws IOException {
+        FakeEtcd source = readableOnlyBelow("shop/");
+        source.leases.putAll(Map.of(4L, 600L, 5L, 600L, 6L, 600L));
+        Map.of("other", 4L, "shop/ends", 5L, "shop/stays", 6L)
+                .forEach(
+                        (key, lease) -> source.put(new Item(key.getBytes(StandardCharsets.UTF_8), new byte[0], lease)));
+        var hasReported = new AtomicBoolean();
+        var importing =
+                new Import(parley, line -> hasReported.compareAndSet(false, line.startsWith("following")), "shop/");
+
+        SideBySide found = importing.follow(source, () -> {
+            source.leases.remove(5L);
+            return hasReported.get();
+        });
+
+        assertEquals(List.of(), found.differences());
+        assertEquals(Map.of(6L, 600L), parley.leases);
+        assertEquals(List.of("shop/stays"), parley.keys());
     }
 
     private static FakeEtcd readableOnlyBelow(String prefix) {
