@@ -18,6 +18,8 @@ import dev.parley.store.data.Limits;
 import dev.parley.store.data.TextEncoding;
 import dev.parley.store.data.Version;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,11 +27,16 @@ import java.util.Optional;
 public final class BulkLine {
     private static final LeaseChoice NO_LEASE = new LeaseChoice.None();
 
+    private static final byte[] MARK = "\uFEFF".getBytes(StandardCharsets.UTF_8);
+
     private BulkLine() {}
 
     /** Whether there is nothing on the line but blanks, as at the end of a file that was edited. */
     static boolean isBlank(byte[] bytes, int start, int length) {
-        for (int i = start; i < start + length; i++) {
+        // A line with content loses its byte order mark when it is decoded, but a blank line is never decoded.
+        boolean isMarked =
+                length >= MARK.length && Arrays.equals(bytes, start, start + MARK.length, MARK, 0, MARK.length);
+        for (int i = isMarked ? start + MARK.length : start; i < start + length; i++) {
             if (bytes[i] != ' ' && bytes[i] != '\t') {
                 return false;
             }

@@ -63,6 +63,16 @@ class BulkResourceTest {
 
     /** The etcd API takes any bytes as keys. */
     @Test
+    void aByteOrderMarkMayPrecedeAnEmptyLineOrAPut() {
+        String put = "{\"put\":{\"key\":\"marked\",\"value\":\"1\"}}\r\n";
+        for (String lines : List.of("\uFEFF" + put, "\uFEFF\r\n" + put)) {
+            JsonNode totals = load(lines).getLast();
+            assertEquals(1, totals.get("applied").asInt(), totals::toString);
+            assertEquals(0, totals.get("refused").asInt(), totals::toString);
+        }
+    }
+
+    @Test
     void aKeyThatIsNoTextGoesThroughAnExportAndBack() {
         try (TestServer own = TestServer.start()) {
             own.node().useNewestFormat();
