@@ -41,6 +41,9 @@ final class ReadIndexServiceTest {
     /** Longer than the test, because a leader that has to end a session knows that it is not complete. */
     private static final int SESSION_MILLIS = 40_000;
 
+    /** A follower that gives up on the leader closes its connection, which tells the leader. A busy machine must not cause that. */
+    private static final int FOLLOWER_SYNC_TICKS = 30;
+
     @TempDir
     Path directory;
 
@@ -121,7 +124,7 @@ final class ReadIndexServiceTest {
                 })
                 .toList();
         for (int i = LEADER; i >= 0; i--) { // the first two to start elect the one with the higher number
-            members[i] = new Member(start(configs.get(i), proxied, i == LEADER ? 300 : 5));
+            members[i] = new Member(start(configs.get(i), proxied, i == LEADER ? 300 : FOLLOWER_SYNC_TICKS));
         }
         await().atMost(LIMIT).until(() -> members[LEADER].server.mode() == Mode.LEADER);
         mesh = new MeshTrio(own -> {
