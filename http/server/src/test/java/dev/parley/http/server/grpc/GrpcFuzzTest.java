@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import dev.parley.http.etcd.EtcdCall;
 import dev.parley.http.etcd.RandomRequests;
@@ -143,7 +144,7 @@ class GrpcFuzzTest {
                     .build());
             await().pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofMillis(2))
-                    .until(() -> open.ended().isDone() || hasProgress(open));
+                    .until(() -> open.ended().isDone() || hasProgress(open, startRevision(bytes)));
         } else {
             open.finish();
         }
@@ -160,10 +161,23 @@ class GrpcFuzzTest {
         return end.get("grpc-status");
     }
 
-    private static boolean hasProgress(GrpcClient.Call watch) throws Exception {
+    private static long startRevision(byte[] framed) {
+        try {
+            return WatchRequest.parseFrom(Arrays.copyOfRange(framed, GrpcWriter.HEAD_BYTES, framed.length))
+                    .getCreateRequest()
+                    .getStartRevision();
+        } catch (InvalidProtocolBufferException damaged) {
+            return 0;
+        }
+    }
+
+    /** As in etcd, a watch that starts in the future gets no progress, so its creation is the last response. */
+    private static boolean hasProgress(GrpcClient.Call watch, long startRevision) throws Exception {
         while (watch.hasMessage()) {
             WatchResponse response = watch.next(WatchResponse.getDefaultInstance());
-            if (response.getWatchId() == -1 && !response.getCreated()) {
+            if (response.getCreated()
+                    ? startRevision > response.getHeader().getRevision()
+                    : response.getWatchId() == -1) {
                 return true;
             }
         }
