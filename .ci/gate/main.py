@@ -37,11 +37,12 @@ def main() -> int:
     parser = argparse.ArgumentParser(prog=".ci/run", description="Runs the gate; see docs/contributing.md.", allow_abbrev=False)
     parser.add_argument("steps", nargs="*", metavar="STEP", help="run only these steps, and the steps that they need")
     parser.add_argument("--all", action="store_true", help="run every step, with all seeds, releases, soaks, faults and planted bugs")
-    parser.add_argument("--shift", type=int, choices=SHIFTS, help="run the trials of this shift, and not of the shift in .ci/shift")
+    parser.add_argument("--shift", type=int, choices=SHIFTS, help="run the trials and tests of this shift, and not of the shift in .ci/shift")
     parser.add_argument("--list", action="store_true", help="only say which steps would run, and why")
     options = parser.parse_args()
 
-    steps = table(repetitions=options.all)
+    shift = options.shift or committed_shift()
+    steps = table(repetitions=options.all, shift=shift)
     names = [step.name for step in steps]
     checks = [step.name for step in steps if step.when is not When.ON_DEMAND]
     if unknown := [name for name in options.steps if name not in names]:
@@ -50,7 +51,7 @@ def main() -> int:
     if options.steps or options.all:
         chosen = dict.fromkeys(options.steps or checks, "requested")
     else:
-        chosen = choose(steps, SHIFTS[options.shift or committed_shift()])
+        chosen = choose(steps, SHIFTS[shift])
     reasons = with_needs(steps, chosen)
     selected = [step for step in steps if step.name in reasons]
     not_run = " ".join(name for name in checks if name not in reasons) or "nothing"

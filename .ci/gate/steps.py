@@ -34,9 +34,11 @@ SHIFTS = {
 }
 
 
-def table(repetitions: bool) -> list[Step]:
+def table(repetitions: bool, shift: int) -> list[Step]:
     """Returns the steps in their order. The option --all asks for the repetitions."""
     exhaustive = " -Pexhaustive" if repetitions else ""
+    other_shifts = ",".join(f"shift-{number}" for number in SHIFTS if number != shift)
+    extended_tests = exhaustive or f" -Dtest.excluded.repetitions=exhaustive,{other_shifts}"
 
     def system_tests(package: str, when: When, need: str = "maven", classes: str = "*Test") -> Step:
         options = f"-Dtest='dev/parley/{package}/{classes}'{exhaustive or ' -Dtest.excluded.tags=exhaustive'}"
@@ -97,8 +99,8 @@ def table(repetitions: bool) -> list[Step]:
         system_tests("disaster", ON_DEMAND),
         system_tests("released", ON_DEMAND, "released-jar"),
         # The variants are the nodes with planted bugs. The last pattern is Surefire's default, which excludes nested classes.
-        Step("extended", ALWAYS, "build", "maven", 55,
-             f"./mvnw -B verify -Pextended,variants{exhaustive} "
+        Step("extended", ALWAYS, "build", "maven", 180 if repetitions else 80,
+             f"./mvnw -B verify -Pextended,variants{extended_tests} "
              f"-Dsurefire.excludes='dev/parley/browser/*,dev/parley/manual/ManualTest*,**/*$*' {KEEP_GOING}",
              needs=("images", "released-jar"), has_surefire_reports=True),
         # The later steps share the jars, so none of those steps may find a jar stale and replace it.

@@ -1,6 +1,7 @@
 import contextlib
 import io
 import os
+import re
 import tempfile
 import unittest
 from pathlib import Path
@@ -10,7 +11,7 @@ from plan import Step, When, choose, phases, with_needs
 from runner import Runner
 from steps import SHIFTS, table
 
-STEPS = table(repetitions=False)
+STEPS = table(repetitions=False, shift=1)
 
 
 class TableTest(unittest.TestCase):
@@ -18,16 +19,16 @@ class TableTest(unittest.TestCase):
         self.assertLessEqual({script.parent.name for script in CHECKOUT.glob(".ci/trials/*/try")}, {step.name for step in STEPS})
 
     def test_a_step_follows_its_needs(self):
-        for steps in (STEPS, table(repetitions=True)):
+        for steps in (STEPS, table(repetitions=True, shift=1)):
             for position, step in enumerate(steps):
                 self.assertLessEqual(set(step.needs), {earlier.name for earlier in steps[:position]})
 
     def test_nothing_runs_beside_the_stalls(self):
-        for steps in (STEPS, table(repetitions=True)):
+        for steps in (STEPS, table(repetitions=True, shift=1)):
             self.assertEqual([1], [len(lanes) for lanes in phases(steps) for lane in lanes for step in lane if step.name == "stalls"])
 
     def test_convict_does_not_run_beside_the_suite(self):
-        for steps in (STEPS, table(repetitions=True)):
+        for steps in (STEPS, table(repetitions=True, shift=1)):
             self.assertEqual(1, len({step.lane for step in steps if step.name in ("convict", "suite")}))
 
 
@@ -47,6 +48,15 @@ class SelectionTest(unittest.TestCase):
     def test_each_trial_is_in_one_shift(self):
         trials = [step.name for step in STEPS if step.when is When.IN_SHIFTS and step.name != "tests"]
         self.assertCountEqual(trials, [name for shift in SHIFTS.values() for name in shift if name != "tests"])
+
+    def test_the_tests_of_a_shift_run_in_that_shift_and_with_all(self) -> None:
+        def excluded(repetitions: bool, shift: int) -> set[int]:
+            command = next(step.command for step in table(repetitions, shift) if step.name == "extended")
+            return {int(number) for number in re.findall(r"shift-(\d+)", command)}
+
+        for shift in SHIFTS:
+            self.assertEqual(set(SHIFTS) - {shift}, excluded(False, shift))
+            self.assertEqual(set(), excluded(True, shift))
 
     def test_the_committed_shift_exists(self):
         self.assertIn(committed_shift(), SHIFTS)

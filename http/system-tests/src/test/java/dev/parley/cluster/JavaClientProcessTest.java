@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The Java client while the node that it uses is killed. */
 @Tag("extended")
+@Tag("shift-3")
 final class JavaClientProcessTest {
     private static final int PUTS = 300;
 

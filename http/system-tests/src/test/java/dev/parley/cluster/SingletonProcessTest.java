@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes, one cluster for all of it, because starting one is what takes the time. */
 @Tag("extended")
+@Tag("shift-4")
 final class SingletonProcessTest {
     private static final int SINGLETONS = 12;
     private static final int CALLERS = 300;

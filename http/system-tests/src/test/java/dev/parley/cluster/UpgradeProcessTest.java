@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * which one node reads level 1 only goes without, and has it from when that node is replaced.
  */
 @Tag("extended")
+@Tag("shift-7")
 final class UpgradeProcessTest {
     private static final int NEWEST = EntryCodec.FORMAT_LEVEL;
 

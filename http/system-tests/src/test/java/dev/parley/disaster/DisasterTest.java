@@ -266,6 +266,7 @@ final class DisasterTest {
     }
 
     @Test
+    @Tag("shift-8")
     void aPromotedNodeReplacesAFounderAfterARestoreAndAfterARecovery() throws IOException {
         // At the first format level, two of three founders would wait a minute before they allow a change of the
         // voters.

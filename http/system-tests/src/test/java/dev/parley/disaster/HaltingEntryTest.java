@@ -70,6 +70,7 @@ final class HaltingEntryTest {
     }
 
     @Test
+    @Tag("shift-4")
     void threeNodesContinueWithEveryAcknowledgedWrite() throws IOException {
         cluster.startFounders(3);
         cluster.stopAll();

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("extended")
+@Tag("shift-3")
 final class OutageProcessTest {
     private static final Pattern TOKEN = Pattern.compile("\"token\":(\\d+)");
     private static final Pattern LEASE = Pattern.compile("\"id\":\"(\\d+)\"");

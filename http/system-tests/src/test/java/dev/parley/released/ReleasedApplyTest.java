@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node of release 1.1 cannot compare files, so today's command line does that for it, by today's rules. */
 @Tag("extended")
+@Tag("shift-3")
 final class ReleasedApplyTest {
     @Test
     void filesAreAppliedToAReleasedNode(@TempDir Path directory) throws IOException {

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Gives the commands in session.txt to this build and compares the answers with those of the releases up to d2b292a0. */
 @Tag("extended")
+@Tag("shift-2")
 class ReleasedCommandLineReplayTest {
     private static final Path SESSION = Path.of("src/test/resources/released/command-line/session.txt");
     private static final String MAIN = "dev.parley.http.cli.Main";

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Gives nodes settings that all differ from the defaults, and looks from outside whether they have taken effect. */
 @Tag("extended")
+@Tag("shift-3")
 class ReleasedCommandLineSettingsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 

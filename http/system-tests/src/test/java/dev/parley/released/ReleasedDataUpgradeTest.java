@@ -46,12 +46,10 @@ final class ReleasedDataUpgradeTest {
         released = release.classPath();
     }
 
-    /** The gate upgrades from the newest release, and from the one whose roll-outs follow former rules. */
+    /** The gate upgrades from the newest release, which is the one that is promised. */
     static Stream<Named<ReleasedDataFixture>> releases() {
         return ReleasedDataFixture.all()
-                .filter(release -> Tier.isExhaustive()
-                        || release.getName().equals(Recordings.RELEASES.getLast())
-                        || release.getName().equals("d2b292a0"));
+                .filter(release -> Tier.isExhaustive() || release.getName().equals(Recordings.RELEASES.getLast()));
     }
 
     @BeforeEach

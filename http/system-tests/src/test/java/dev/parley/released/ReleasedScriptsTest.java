@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A script that worked with a release needs no further permission, and reads the same fields and exit codes. */
 @Tag("extended")
+@Tag("shift-1")
 final class ReleasedScriptsTest {
     /** Recording begins at both revisions, so that every revision becomes a mark. Their equal length keeps the columns' widths. */
     private static final int FIRST_REVISION = 1000;

@@ -49,6 +49,7 @@ final class EvictionOrderTest {
 
     /** Ann's name sorts first, as nobody's does, so that ties end alike. */
     @Test
+    @Tag("shift-7")
     void theSameItemsSurviveWhetherOrNotAccessControlWasEnforcedForThem() {
         var enforced = new Traffic(EntryCodec.FORMAT_LEVEL, EntryCodec.FORMAT_LEVEL, true);
         var mixed = new Traffic(EntryCodec.FORMAT_LEVEL, EntryCodec.FORMAT_LEVEL, false);

@@ -138,6 +138,7 @@ final class HookBacklogsTest {
     @ParameterizedTest
     @Tag("slow")
     @EnumSource(names = {"OFF", "ENFORCE"})
+    @Tag("shift-8")
     void everyWantedEventIsDeliveredInOrderOrCounted(Access.Mode mode) {
         begin(EntryCodec.FORMAT_LEVEL, mode);
         var random = new SplittableRandom(mode.ordinal());

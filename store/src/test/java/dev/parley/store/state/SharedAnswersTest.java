@@ -252,6 +252,7 @@ final class SharedAnswersTest {
     @ParameterizedTest
     @MethodSource("seeds")
     @Tag("slow")
+    @Tag("shift-2")
     void randomTrafficIsRememberedAsInTheModel(int seed) {
         var random = new Random(seed);
         var model = new Model();

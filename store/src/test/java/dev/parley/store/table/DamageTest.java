@@ -73,6 +73,7 @@ final class DamageTest {
 
     @Test
     @Tag("extended")
+    @Tag("shift-4")
     void noFlippedBitAnywhereGivesAWrongAnswer() {
         SplittableRandom random = new SplittableRandom(1);
         int found = 0;

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three members, and a writer on each, while members stop and come back. */
 @Tag("extended")
+@Tag("shift-4")
 final class EnsembleStormTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

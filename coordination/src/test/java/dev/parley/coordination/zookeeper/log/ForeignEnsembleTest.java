@@ -92,6 +92,7 @@ final class ForeignEnsembleTest {
     }
 
     @Test
+    @Tag("shift-8")
     void aKilledServerThatComesBackHasEverythingItAnswered() {
         start();
         try (Storm storm = new Storm()) {

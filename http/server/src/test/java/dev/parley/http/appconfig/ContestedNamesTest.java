@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
+@Tag("shift-2")
 final class ContestedNamesTest {
     private static final List<String> PATHS = List.of(
             "db",

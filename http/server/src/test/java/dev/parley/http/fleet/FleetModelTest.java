@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
  * show how the rules of an older format level fail.
  */
 @Tag("slow")
+@Tag("shift-5")
 final class FleetModelTest {
     private static final int LEVEL = Integer.getInteger("fleet.level", EntryCodec.FORMAT_LEVEL);
     private static final int FIRST = Integer.getInteger("fleet.first", 0);

@@ -14,6 +14,7 @@ import dev.parley.http.TestPorts;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
+import dev.parley.store.Tier;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.LeaderCommand;
@@ -38,6 +39,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -49,11 +51,12 @@ import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real programs under {@code run}, against a node in this JVM. Each test has an application of its own. */
 @ParameterizedClass
-@ValueSource(ints = {RunLoopTest.LEVEL_OF_1_0, EntryCodec.FORMAT_LEVEL})
+@MethodSource("formatLevels")
 @Tag("slow")
 final class RunLoopTest {
     /** Notes each start in a file named after its client, and cannot start with a pool of 5000. */
@@ -75,6 +78,12 @@ final class RunLoopTest {
 
     @Parameter
     int formatLevel;
+
+    static IntStream formatLevels() {
+        return Tier.isExhaustive()
+                ? IntStream.of(LEVEL_OF_1_0, EntryCodec.FORMAT_LEVEL)
+                : IntStream.of(EntryCodec.FORMAT_LEVEL);
+    }
 
     @TempDir
     Path directory;

@@ -146,6 +146,7 @@ final class ReviewEffectTest {
 
     /** The model compares the effects of dry runs, which share no cache with reviews. */
     @Test
+    @Tag("shift-2")
     void aReviewIsOpenExactlyWhileADryRunShowsTheSameEffect() {
         var random = new SplittableRandom(62);
         Map<String, String> effects = new HashMap<>();

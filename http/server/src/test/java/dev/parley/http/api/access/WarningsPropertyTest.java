@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
  * properties {@code warnings.seed} and {@code warnings.steps} to try other or more changes.
  */
 @Tag("slow")
+@Tag("shift-6")
 final class WarningsPropertyTest {
     private static final Set<String> DOUBTS = Set.of("drops-values", "changes-type", "misses-service");
 

@@ -97,6 +97,13 @@ final class WarningsTest {
     }
 
     @Test
+    void theDryRunOfARolloutWarnsLikeThatOfARelease() {
+        String rollout = ELEMENT.substring(0, ELEMENT.length() - 1) + ",'stages':[{'percent':100,'for':'1h'}]}";
+
+        assertEquals(List.of("drops-values"), types(post("config-rollouts?dry_run=true", rollout, server.root())));
+    }
+
+    @Test
     void theCheckedPrefixesGuardAReleaseAgainstAChangeOfWhatItInherits() {
         String flag = "{'changes':[{'path':'shop/prod/enabled','value':'false'}]";
         JsonNode plan = post("config-plans", flag + "}", server.root());
