@@ -27,7 +27,7 @@ SHIFTS = {
     2: ("tests", "browser", "chart"),
     3: ("tests", "clients", "company", "kubernetes"),
     4: ("tests", "apps", "libraries"),
-    5: ("tests", "compose"),
+    5: ("tests", "compose", "large-effects"),
     6: ("tests", "kubelet"),
     7: ("laptop",),
     8: ("tests", "manual", "packages"),
@@ -124,8 +124,8 @@ def table(repetitions: bool, shift: int) -> list[Step]:
         *suite_and_stalls,
         # Up to five nodes start at once, which would starve the nodes of another step.
         Step("procedures", ALWAYS, "alone", "a", 90 if repetitions else 10, procedures, needs=("jars", "released-jar")),
-        # Its 500 clients and three nodes fill both cores.
-        Step("large-effects", ALWAYS, "alone", "a", 60 if repetitions else 10, large_effects, needs=("jars", "released-jar")),
+        # Its 500 clients and three nodes fill both cores. LargeEntryTest and CostlyCommandsTest check its rules in every gate.
+        Step("large-effects", IN_SHIFTS, "alone", "a", 60 if repetitions else 10, large_effects, needs=("jars", "released-jar")),
 
         # The tour's nodes have the default timeouts.
         Step("first-hour", ALWAYS, "alone", "a", 15, f"{NO_TRAINING} .ci/trials/first-hour/try", needs=("jars",)),
