@@ -37,7 +37,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(prog=".ci/run", description="Runs the gate; see docs/contributing.md.", allow_abbrev=False)
     parser.add_argument("steps", nargs="*", metavar="STEP", help="run only these steps, and the steps that they need")
     parser.add_argument("--all", action="store_true", help="run every step, with all seeds, releases, soaks, faults and planted bugs")
-    parser.add_argument("--shift", type=int, choices=SHIFTS, help="run the trials and tests of this shift, and not of the shift in .ci/shift")
+    parser.add_argument("--shift", type=int, choices=SHIFTS, help="run the trials and tests of this shift, not those of .ci/shift")
     parser.add_argument("--list", action="store_true", help="only say which steps would run, and why")
     options = parser.parse_args()
 
@@ -48,10 +48,8 @@ def main() -> int:
     if unknown := [name for name in options.steps if name not in names]:
         print(f".ci/run: there is no step {unknown[0]}; the steps are {' '.join(names)}", file=sys.stderr)
         return 64
-    if options.steps or options.all:
-        chosen = dict.fromkeys(options.steps or checks, "requested")
-    else:
-        chosen = choose(steps, SHIFTS[shift])
+    is_request = options.steps or options.all
+    chosen = dict.fromkeys(options.steps or checks, "requested") if is_request else choose(steps, SHIFTS[shift])
     reasons = with_needs(steps, chosen)
     selected = [step for step in steps if step.name in reasons]
     not_run = " ".join(name for name in checks if name not in reasons) or "nothing"
