@@ -53,7 +53,7 @@ final class ReleasedClusterTest {
         }
     }
 
-    /** Below format level 8, the znodes belong to the cluster's secret itself, and the upgrade gives them to a derived password. */
+    /** Below format level 8, ZooKeeper's ACLs use the cluster's secret as the password. The upgrade switches them to a derived one. */
     @Test
     void aClusterOnAnExternalEnsembleOpensWhole() throws IOException, InterruptedException {
         ReleasedDataFixture release = ReleasedDataFixture.of("7c754ca1/external-zookeeper");

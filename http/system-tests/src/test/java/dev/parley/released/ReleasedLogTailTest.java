@@ -57,7 +57,7 @@ final class ReleasedLogTailTest {
         }
     }
 
-    /** An external ensemble has its files beside the directories of the nodes. */
+    /** Returns ZooKeeper's data directory: inside the node's directory if ZooKeeper was embedded, and beside it if external. */
     private Path zooKeeperOf(Path node) {
         Path external = directory.resolve("zookeeper");
         return Files.isDirectory(external) ? external : node.resolve("zookeeper");

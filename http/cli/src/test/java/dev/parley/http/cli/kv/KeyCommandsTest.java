@@ -102,7 +102,7 @@ final class KeyCommandsTest {
 
     @Test
     void aLoadTakesWhatPowerShellSaves(@TempDir Path directory) throws IOException {
-        // Both bytes of U+0A0A are those of a line feed.
+        // In UTF-16, U+0A0A consists of two line-feed bytes, so splitting lines before decoding would cut it.
         String text = "\uFEFF" + put("wide/a", "größe\u0a0a😀") + put("wide/b", "2");
         Path file = Files.writeString(directory.resolve("keys"), text.replace("\n", "\r\n"), StandardCharsets.UTF_16LE);
 
