@@ -19,6 +19,11 @@ def committed_shift() -> int:
 
 def report(results: Sequence[Result], not_run: str) -> int:
     """Prints the summary, and returns the exit code."""
+    classes = [(seconds, result.name, name) for result in results for name, seconds in result.tests.seconds_by_class.items()]
+    if classes:
+        print("== the slowest test classes")
+        for seconds, step, name in sorted(classes, reverse=True)[:20]:
+            print(f"{step:16} {seconds:5.0f} s  {name}")
     print(f"== all steps took {max(result.start_second + result.seconds for result in results):.0f} s")
     print(f"{'step':16} result   start  duration  processor  whole machine")
     for result in results:

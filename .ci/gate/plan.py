@@ -25,6 +25,8 @@ class Step:
     command: str
     needs: tuple[str, ...] = ()
     has_surefire_reports: bool = False
+    # The next phase starts without waiting for this step's lane, but the phase after that one does wait.
+    overlaps_next_phase: bool = False
 
 
 def choose(table: Sequence[Step], shift: Collection[str]) -> dict[str, str]:

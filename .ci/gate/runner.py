@@ -5,7 +5,7 @@ import signal
 import subprocess
 import time
 from collections.abc import Sequence
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
@@ -42,16 +42,24 @@ class Runner:
 
     def run(self, steps: Sequence[Step]) -> list[Result]:
         """Runs every step, also after a failure, so that one run shows all failures."""
-        results: list[Result] = []
-        for lanes in phases(steps):
-            with ThreadPoolExecutor(len(lanes)) as pool:
-                try:
-                    for lane_results in pool.map(lambda lane: [self._run_step(step) for step in lane], lanes):
-                        results += lane_results
-                except KeyboardInterrupt:
-                    self._stop()
-                    raise
-        return results
+        started: list[Future[list[Result]]] = []
+        with ThreadPoolExecutor(len(steps)) as pool:
+            try:
+                for lanes in phases(steps):
+                    awaited = started.copy()
+                    for lane in lanes:
+                        started.append(pool.submit(self._run_lane, lane))
+                        if not lane[-1].overlaps_next_phase:
+                            awaited.append(started[-1])
+                    for future in awaited:
+                        future.result()
+                return [result for future in started for result in future.result()]
+            except KeyboardInterrupt:
+                self._stop()
+                raise
+
+    def _run_lane(self, lane: Sequence[Step]) -> list[Result]:
+        return [self._run_step(step) for step in lane]
 
     def _stop(self) -> None:
         # The program timeout gives each step a process group of its own, which the terminal's signals do not reach.

@@ -26,12 +26,16 @@ SHIFTS = {
     1: ("tests", "testcontainers", "crowd"),
     2: ("tests", "browser", "chart"),
     3: ("tests", "clients", "company", "kubernetes"),
-    4: ("tests", "apps", "libraries"),
+    4: ("tests", "apps"),
     5: ("tests", "compose", "large-effects"),
     6: ("tests", "kubelet"),
     7: ("laptop",),
-    8: ("tests", "manual", "packages"),
+    8: ("tests", "manual"),
+    9: ("tests", "libraries"),
+    10: ("tests", "packages"),
 }
+# The suite takes two thirds of a core for each cluster. It runs two at a time, unless one of these trials runs beside it.
+BESIDE_THE_SUITE = {"packages", "company", "testcontainers", "compose", "clients", "kubernetes"}
 
 
 def table(repetitions: bool, shift: int) -> list[Step]:
@@ -39,6 +43,7 @@ def table(repetitions: bool, shift: int) -> list[Step]:
     exhaustive = " -Pexhaustive" if repetitions else ""
     other_shifts = ",".join(f"shift-{number}" for number in SHIFTS if number != shift)
     extended_tests = exhaustive or f" -Dtest.excluded.repetitions=exhaustive,{other_shifts}"
+    suite_jobs = 1 if BESIDE_THE_SUITE.intersection(SHIFTS[shift]) else 2
 
     def system_tests(package: str, when: When, need: str = "maven", classes: str = "*Test") -> Step:
         options = f"-Dtest='dev/parley/{package}/{classes}'{exhaustive or ' -Dtest.excluded.tags=exhaustive'}"
@@ -62,7 +67,7 @@ def table(repetitions: bool, shift: int) -> list[Step]:
         # All containers together get the processor share of one session, so the nodes of convict would starve those of the suite.
         Step("convict", ALWAYS, "trials", "b", 15, f"{SHORT_LIVED} ./parley consistency convict --variant stale-reads", needs=("jars",)),
         # VoterChangeTest, InterruptedVoterChangeTest and DisasterTest cover the groups that these two steps leave out.
-        Step("suite", ALWAYS, "trials", "b", 40, f"{QUICK_SUITE} --group quick {NO_SKIPS}", needs=("images", "jars")),
+        Step("suite", ALWAYS, "trials", "b", 40, f"{QUICK_SUITE} --group quick --jobs {suite_jobs} {NO_SKIPS}", needs=("images", "jars")),
         # Ten clients with a JVM each and three nodes with TLS need both cores.
         Step("secure", ALWAYS, "alone", "a", 10, f"{QUICK_SUITE} --group secure {NO_SKIPS}", needs=("images", "jars")),
         # These soaks limit a failover to five seconds. The first two rounds stall the whole disk and the log of ZooKeeper's leader.
@@ -84,7 +89,7 @@ def table(repetitions: bool, shift: int) -> list[Step]:
         Step("base-image", ON_DEMAND, "build", "tools", 10, BASE_IMAGE),
         Step("kubelet-tools", ON_DEMAND, "build", "tools", 30,
              "nice -n 19 .ci/trials/kubelet/cluster install && nice -n 19 .ci/trials/kubelet/try --prepare", needs=("base-image",)),
-        Step("lint", ALWAYS, "build", "lint", 60, "nice -n 19 .ci/lint/run", needs=("maven",)),
+        Step("lint", ALWAYS, "build", "lint", 60, "nice -n 19 .ci/lint/run", needs=("maven",), overlaps_next_phase=True),
 
         Step("released-jar", ON_DEMAND, "build", "maven", 15, ".ci/build-release c8ef7c8a", needs=("maven",)),
         # The step program then finds the images' program, and does not train the JVM again.
@@ -109,7 +114,6 @@ def table(repetitions: bool, shift: int) -> list[Step]:
              needs=("maven",)),
         Step("program", ON_DEMAND, "build", "maven", 15, "docker/program http/target/parley.jar 3s", needs=("jars",)),
 
-        # These trials run beside the suite, which takes two thirds of a core.
         Step("packages", IN_SHIFTS, "trials", "a", 30, "nice -n 5 .ci/trials/packages/try", needs=("images", "program", "released-jar")),
         Step("company", IN_SHIFTS, "trials", "a", 15, f"{SHORT_LIVED} {PROGRAM} .ci/trials/company/try", needs=("program",)),
         Step("testcontainers", IN_SHIFTS, "trials", "a", 20, ".ci/trials/testcontainers/try", needs=("images", "jars")),

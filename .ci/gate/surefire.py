@@ -9,6 +9,7 @@ from xml.etree import ElementTree
 class TestResults:
     passed: int = 0
     failures: list[str] = field(default_factory=list)
+    seconds_by_class: dict[str, float] = field(default_factory=dict)
 
 
 def read_reports(checkout: Path, since: float) -> TestResults:
@@ -23,11 +24,13 @@ def read_reports(checkout: Path, since: float) -> TestResults:
 
 def add_report(report: Path, results: TestResults) -> None:
     try:
-        tests = ElementTree.parse(report).iter("testcase")
+        suite = ElementTree.parse(report).getroot()
     except ElementTree.ParseError as error:
         results.failures.append(f"{report.name} is unreadable: {error}")
         return
-    for test in tests:
+    # The class's time includes its fixtures, which the times of its tests leave out.
+    results.seconds_by_class[report.stem.removeprefix("TEST-")] = float(suite.get("time", "0").replace(",", ""))
+    for test in suite.iter("testcase"):
         problem = next((child for child in test if child.tag in ("failure", "error", "skipped")), None)
         if problem is None:
             results.passed += 1

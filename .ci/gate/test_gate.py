@@ -9,7 +9,7 @@ from pathlib import Path
 from main import CHECKOUT, committed_shift, report
 from plan import Step, When, choose, phases, with_needs
 from runner import Runner
-from steps import SHIFTS, table
+from steps import BESIDE_THE_SUITE, SHIFTS, table
 
 STEPS = table(repetitions=False, shift=1)
 
@@ -26,6 +26,10 @@ class TableTest(unittest.TestCase):
     def test_nothing_runs_beside_the_stalls(self):
         for steps in (STEPS, table(repetitions=True, shift=1)):
             self.assertEqual([1], [len(lanes) for lanes in phases(steps) for lane in lanes for step in lane if step.name == "stalls"])
+
+    def test_the_suite_knows_the_trials_that_run_beside_it(self):
+        phase = next(step.phase for step in STEPS if step.name == "suite")
+        self.assertEqual(BESIDE_THE_SUITE, {step.name for step in STEPS if step.phase == phase and step.when is When.IN_SHIFTS})
 
     def test_convict_does_not_run_beside_the_suite(self):
         for steps in (STEPS, table(repetitions=True, shift=1)):
@@ -84,6 +88,23 @@ class CheckoutTest(unittest.TestCase):
             Step("check", When.ALWAYS, "second", "c", 1, "grep hello copy"),
         )
         self.assertEqual((0, "3 passed, 0 failed"), result)
+
+    def test_an_overlapping_step_runs_beside_the_next_phase_and_no_other(self):
+        os.mkfifo(self.checkout / "pipe")
+        result = self.gate(
+            Step("read", When.ALWAYS, "first", "a", 1, "cat pipe >copy && sleep 0.5 && mv copy done", overlaps_next_phase=True),
+            Step("write", When.ALWAYS, "second", "a", 1, "echo hello >pipe"),
+            Step("check", When.ALWAYS, "third", "a", 1, "grep hello done"),
+        )
+        self.assertEqual((0, "3 passed, 0 failed"), result)
+
+    def test_the_summary_names_the_twenty_slowest_classes(self):
+        reports = "store/target/surefire-reports"
+        write = f"echo \"<testsuite time='$n.2'><testcase/></testsuite>\" >{reports}/TEST-Class$n.xml"
+        step = Step("tests", When.ALWAYS, "one", "a", 1, f"mkdir -p {reports}; for n in $(seq 25); do {write}; done", (), True)
+        with contextlib.redirect_stdout(io.StringIO()) as output:
+            report(Runner(self.checkout).run([step]), "nothing")
+        self.assertEqual([(str(n), str(n)) for n in range(25, 5, -1)], re.findall(r"(\d+) s  Class(\d+)", output.getvalue()))
 
     def test_a_failure_fails_the_gate_and_later_steps_still_run(self):
         for command in ("false | cat", "kill -KILL $$"):
