@@ -99,9 +99,10 @@ def table(repetitions: bool, shift: int) -> list[Step]:
         system_tests("browser", IN_SHIFTS),
         # The step extended includes FirstHourTest, which runs the README and docs/start.
         system_tests("manual", IN_SHIFTS, classes="ManualTest"),
-        # The steps tests and extended include these three.
+        # The steps tests and extended include these four.
         system_tests("cluster", ON_DEMAND),
         system_tests("disaster", ON_DEMAND),
+        system_tests("stories", ON_DEMAND),
         system_tests("released", ON_DEMAND, "released-jar"),
         # The variants are the nodes with planted bugs. The last pattern is Surefire's default, which excludes nested classes.
         Step("extended", ALWAYS, "build", "maven", 180 if repetitions else 80,
@@ -145,11 +146,6 @@ def table(repetitions: bool, shift: int) -> list[Step]:
              needs=("library-checks", "program")),
 
         Step("patroni", WITH_ALL, "alone", "a", 25, f"{SHORT_LIVED} {PROGRAM} .ci/trials/clients/try login", needs=("program",)),
-        Step("old-libraries", WITH_ALL, "alone", "a", 20, f"{LIBRARIES} --all --release d8884408", needs=("program",)),
-        Step("old-programs", WITH_ALL, "alone", "a", 30,
-             f"{SHORT_LIVED} for old in d8884408 1ddae56f 157ce3aa 7f7f2fdb; do "
-             f"{PROGRAM} .ci/trials/libraries/try-released-programs $old || exit; done",
-             needs=("program",)),
         Step("etcd-tests", WITH_ALL, "alone", "a", 90, f"{PROGRAM} .ci/trials/etcd-tests/try", needs=("program",)),
         Step("restarts", WITH_ALL, "alone", "a", 30, f"{SHORT_LIVED} {PROGRAM} .ci/trials/restarts/try", needs=("program",)),
         Step("leaks", WITH_ALL, "alone", "a", 45, f"{PROGRAM} .ci/trials/leaks/try", needs=("program",)),

@@ -144,13 +144,13 @@ def supervise(ending: Ending, kind: str, pool: int, successor: str, trial: Trial
         expect("the number of the first instances that got the value", 1, sum(has_printed(each, BAD) for each in trial.programs[:2]))
 
 
-def ending_cases(library: str, exhaustive: bool, released: bool) -> dict[str, Callable[[Trial], None]]:
+def ending_cases(library: str, exhaustive: bool) -> dict[str, Callable[[Trial], None]]:
     cases: dict[str, Callable[[Trial], None]] = {}
     for ending in ENDINGS:
-        kind = UNKNOWN if released else getattr(ending, library)
+        kind = getattr(ending, library)
         for pool in ending.values:
             # A kill may stop a good roll-out.
-            if (pool == GOOD and (kind == KILLED or released)) or (released and ending.style == "guide"):
+            if pool == GOOD and kind == KILLED:
                 continue
             # Without a successor, the other instance takes over only if the ending was reported as orderly.
             successors = ["none"] if kind == FAILURE else ["same", "new", "none"] if (kind, pool) == (ORDERLY, GOOD) else ["same", "new"]

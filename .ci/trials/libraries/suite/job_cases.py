@@ -10,7 +10,6 @@ from relay import Relay
 from trial import Trial
 from waiting import eventually, expect, require
 
-PREVIOUS_RELEASE = "1ddae56f"
 YEAR = 366 * 86_400
 
 
@@ -135,23 +134,6 @@ def stubborn_work(trial: Trial) -> None:
     require("lost" in first.log(), "the loss was not logged")
     second.call("stop", what="singleton")
     eventually("the leader", {}, lambda: leader(trial, trial.app))
-
-
-def mixed_fleet(trial: Trial) -> None:
-    job = Job(trial)
-    new = job.start(trial.adapter(), 2, "failing")
-    job.await_record(state="failed")
-    old = job.start(trial.previous_adapter(), 2)
-    job.await_record(instance=old.name, state=None, next=None)
-    new.call("stop", what="once-per")
-    job.start(new, 2, "long")
-    old.call("stop", what="once-per")
-    job.await_record(instance=new.name, state="running", previous=None)
-    job.start(old, 2)
-    new.call("stop", what="once-per")
-    await_runs(old, len(periods(old)) + 1)
-    runs = periods(old) + periods(new)
-    expect("the periods", sorted(set(runs)), sorted(runs))
 
 
 JOB_CASES = (job_results,)

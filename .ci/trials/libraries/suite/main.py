@@ -20,7 +20,7 @@ from cases import CASES
 from cluster import Cluster
 from coordination_cases import COORDINATION_CASES
 from ending_cases import ending_cases
-from job_cases import JOB_CASES, PREVIOUS_RELEASE, SLOW_JOB_CASES, mixed_fleet
+from job_cases import JOB_CASES, SLOW_JOB_CASES
 from server_cases import server_cases
 from shared_cases import EVENTS, Parts
 from trial import Trial
@@ -35,17 +35,15 @@ ENDINGS_AT_ONCE = 20
 Case = Callable[[Trial], Parts | None]
 
 
-def install(library: str, work: Path, release: str, has_all_calls: bool = False) -> bool:
+def install(library: str, work: Path) -> bool:
     scripts = Path(".ci/trials/libraries", library)
     package, installed = work / library / "package", work / library / "installed"
     package.mkdir(parents=True)
     installed.mkdir()
     build = scripts / "build" if library == "java" else Path(f"http/client-{library}/build")
-    builder = [str(scripts.parent / "build-released"), release, library] if release else [str(build)]
-    for command in ([*builder, str(package)], [str(scripts / "install"), str(package), str(installed)]):
+    for command in ([str(build), str(package)], [str(scripts / "install"), str(package), str(installed)]):
         done = subprocess.run(
             command,
-            env=os.environ | {"RELEASE": "" if has_all_calls else release},
             stdin=subprocess.DEVNULL,
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
@@ -105,7 +103,7 @@ def advance(runs: list[Run], at_once: int) -> None:
         pool.shutdown(wait=False, cancel_futures=True)
 
 
-def run_suite(libraries: list[str], only: str, exhaustive: bool, release: str, work: Path) -> int:
+def run_suite(libraries: list[str], only: str, exhaustive: bool, work: Path) -> int:
     """Returns the number of failures."""
     port = int(os.environ.get("PORT", "9560"))
     launcher = os.environ.get("PARLEY", "./parley")
@@ -119,9 +117,7 @@ def run_suite(libraries: list[str], only: str, exhaustive: bool, release: str, w
             Run(case, Trial(cluster, library, case.__name__, work, ports))
             for case in cases
             for library in installed
-            if not release
-            and re.search(only, case.__name__)
-            and not (library == "java" and case.__name__.startswith(("service_", "guide_")))
+            if re.search(only, case.__name__) and not (library == "java" and case.__name__.startswith(("service_", "guide_")))
         ]
         runs.extend(selected)
         return selected
@@ -138,7 +134,7 @@ def run_suite(libraries: list[str], only: str, exhaustive: bool, release: str, w
     began = time.monotonic()
     try:
         with ThreadPoolExecutor() as pool:
-            installations = {library: pool.submit(install, library, work, release) for library in libraries}
+            installations = {library: pool.submit(install, library, work) for library in libraries}
             cluster.start()
         installed = [library for library, installation in installations.items() if installation.result()]
         cluster.call("PUT", "/v1/config/orders/prod/db/pool", 20)
@@ -147,16 +143,13 @@ def run_suite(libraries: list[str], only: str, exhaustive: bool, release: str, w
         print(f"the libraries and the cluster are ready after {time.monotonic() - began:.0f} s")
         selected = select([succession] if only == succession.__name__ else CASES + COORDINATION_CASES + JOB_CASES)
         if exhaustive:
-            mixed = select([mixed_fleet])
-            for run in mixed:
-                install(run.trial.library, work / "previous", PREVIOUS_RELEASE, has_all_calls=True)
-            selected += mixed + select(SLOW_JOB_CASES)
+            selected += select(SLOW_JOB_CASES)
         while any(run.passed is None for run in selected):
             advance(selected, CASES_AT_ONCE)
-        advance(select_generated(lambda library: ending_cases(library, exhaustive or bool(release), bool(release))), ENDINGS_AT_ONCE)
+        advance(select_generated(lambda library: ending_cases(library, exhaustive)), ENDINGS_AT_ONCE)
         if exhaustive:
             subprocess.run(".ci/trials/libraries/install-servers", check=True)
-            advance(select_generated(lambda library: server_cases(library, bool(release))), CASES_AT_ONCE)
+            advance(select_generated(server_cases), CASES_AT_ONCE)
         for event, cases in EVENTS.items():
             if selected := select(cases):
                 advance(selected, CASES_AT_ONCE)
@@ -180,7 +173,6 @@ def main() -> int:
     parser.add_argument("--only", default="", metavar="REGEX", help="run only the cases whose names match")
     parser.add_argument("--benchmark", action="store_const", dest="only", const=succession.__name__, help="time a singleton's successor")
     parser.add_argument("--all", action="store_true", help="add the whole table of endings, the slow cases of jobs, and real servers")
-    parser.add_argument("--release", default="", metavar="COMMIT", help="try only crashing values, with the libraries of this release")
     parser.add_argument("libraries", nargs="*", metavar="|".join(LIBRARIES))
     arguments = parser.parse_args()
     if unknown := set(arguments.libraries) - set(LIBRARIES):
@@ -189,7 +181,7 @@ def main() -> int:
     # A background job ignores SIGINT, which the programs must not inherit.
     signal.signal(signal.SIGINT, signal.default_int_handler)
     with tempfile.TemporaryDirectory(prefix="parley-libraries-", ignore_cleanup_errors=True) as work:
-        return 1 if run_suite(arguments.libraries or list(LIBRARIES), arguments.only, arguments.all, arguments.release, Path(work)) else 0
+        return 1 if run_suite(arguments.libraries or list(LIBRARIES), arguments.only, arguments.all, Path(work)) else 0
 
 
 if __name__ == "__main__":

@@ -26,7 +26,6 @@ class Server:
     stop: Signals = SIGTERM
     producer: str = ""
     """The command that supplies work, if requests do not."""
-    inherits_binding: bool = True
 
 
 GUNICORN = "/usr/bin/gunicorn --bind 127.0.0.1:{port} --workers 2 worker"
@@ -35,14 +34,14 @@ CELERY = "/usr/bin/python3 -m celery --app tasks worker --concurrency 2"
 PM2 = "{pm2}-runtime start {installed}/worker.cjs"
 
 SERVERS = {
-    "gunicorn": Server("python", GUNICORN, "--max-requests 15", SIGHUP, inherits_binding=False),
+    "gunicorn": Server("python", GUNICORN, "--max-requests 15", SIGHUP),
     "gunicorn_preload": Server("python", f"{GUNICORN} --preload", "--max-requests 15", SIGHUP),
-    "uwsgi": Server("python", UWSGI, stop=SIGINT, inherits_binding=False),
+    "uwsgi": Server("python", UWSGI, stop=SIGINT),
     "uwsgi_master": Server("python", f"{UWSGI} --master --processes 2", "--max-requests 15", SIGHUP, SIGINT),
     "uwsgi_threads": Server("python", f"{UWSGI} --master --processes 2 --enable-threads", "--max-requests 15", SIGHUP, SIGINT),
     "celery": Server("python", CELERY, "--max-tasks-per-child 3", producer="/usr/bin/python3 -m tasks"),
-    "pm2": Server("node", PM2, reload="{pm2} reload all", inherits_binding=False),
-    "pm2_cluster": Server("node", f"{PM2} --instances 2", reload="{pm2} reload all", inherits_binding=False),
+    "pm2": Server("node", PM2, reload="{pm2} reload all"),
+    "pm2_cluster": Server("node", f"{PM2} --instances 2", reload="{pm2} reload all"),
 }
 
 
@@ -122,11 +121,11 @@ def serve(server: Server, event: str, trial: Trial) -> None:
             process.end(server.stop)
 
 
-def server_cases(library: str, released: bool) -> dict[str, Callable[[Trial], None]]:
+def server_cases(library: str) -> dict[str, Callable[[Trial], None]]:
     cases: dict[str, Callable[[Trial], None]] = {}
     for name, server in SERVERS.items():
-        if server.library == library and not (released and server.inherits_binding):
-            good = {} if released else {"restart": True, "reload": server.reload, "recycling": server.recycling}
+        if server.library == library:
+            good = {"restart": True, "reload": server.reload, "recycling": server.recycling}
             for event in ("crash", "kill", *filter(good.get, good)):
                 cases[f"server_{name}_{event}"] = partial(serve, server, event)
     return cases

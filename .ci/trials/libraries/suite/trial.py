@@ -25,7 +25,6 @@ class Trial:
         self.access_file = self.directory / "access"
         self.programs: list[Program] = []
         self.installed = work / library / "installed"
-        self._previous = work / "previous" / library / "installed"
         self._tokens: list[str] = []
         self._rollouts: list[str] = []
 
@@ -106,12 +105,6 @@ class Trial:
 
     def adapter(self, **variables: str) -> Adapter:
         adapter = Adapter(*self._launch("adapter", [], variables))
-        self.programs.append(adapter)
-        return adapter
-
-    def previous_adapter(self) -> Adapter:
-        """An adapter with the library of the previous release, which only --all installs."""
-        adapter = Adapter(*self._launch(str(self._previous / "adapter"), [], {}))
         self.programs.append(adapter)
         return adapter
 

@@ -17,6 +17,6 @@ class BlackBoxTest {
         Set<String> packages = ours.stream()
                 .map(type -> type.getPackageName().split("\\.")[2])
                 .collect(Collectors.toCollection(TreeSet::new));
-        assertEquals(Set.of("architecture", "consistency", "released"), packages);
+        assertEquals(Set.of("architecture", "consistency"), packages);
     }
 }

@@ -35,6 +35,24 @@ class CheckCommandTest {
     }
 
     @Test
+    void theProcessEndsWithTheVerdict() throws IOException, InterruptedException {
+        Process invalid = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Main.class.getName(),
+                        "check",
+                        "--model=cas-register",
+                        HISTORIES + "linearizability/etcd_000.jsonl")
+                .redirectErrorStream(true)
+                .start();
+        String output = invalid.inputReader().readAllAsString();
+        assertEquals(1, invalid.waitFor(), output);
+        assertTrue(output.contains("not-linearizable"), output);
+    }
+
+    @Test
     void nothingSeenIsUnknown(@TempDir Path directory) throws IOException {
         Path history = directory.resolve("h.jsonl");
         Files.writeString(

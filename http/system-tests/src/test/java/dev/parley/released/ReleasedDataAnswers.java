@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,13 +31,9 @@ final class ReleasedDataAnswers {
     }
 
     static ReleasedDataAnswers in(Path file) {
-        return of(Recordings.corrected(file));
-    }
-
-    static ReleasedDataAnswers of(List<String> lines) {
         try {
             List<JsonNode> exchanges = new ArrayList<>();
-            for (String line : lines) {
+            for (String line : Files.readAllLines(file)) {
                 exchanges.add(ReleasedDataClient.JSON.readTree(line));
             }
             return new ReleasedDataAnswers(exchanges);

@@ -138,9 +138,4 @@ record ReleasedDataFixture(Path folder) {
     ReleasedDataAnswers restoredAnswers() {
         return ReleasedDataAnswers.in(folder.resolve("restored.jsonl"));
     }
-
-    /** The same without corrections, which a node of the release itself does not have. */
-    ReleasedDataAnswers uncorrectedRestoredAnswers() throws IOException {
-        return ReleasedDataAnswers.of(Files.readAllLines(folder.resolve("restored.jsonl")));
-    }
 }

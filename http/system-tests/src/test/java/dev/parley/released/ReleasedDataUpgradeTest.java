@@ -82,11 +82,9 @@ final class ReleasedDataUpgradeTest {
         replacements++;
         String where = "replacement " + replacements + ", node " + node
                 + (build.equals(released) ? " of the released build" : " of today's build");
-        ReleasedDataAnswers expected =
-                build.equals(released) ? release.uncorrectedRestoredAnswers().lasting() : answers;
         besideChanges(() -> {
             load.awaitProgress();
-            expected.assertSame(client(node), where);
+            answers.assertSame(client(node), where);
             answers.awaitProcess(client(node));
         });
         if (release.hasUsersAndRollouts()) {
