@@ -53,7 +53,7 @@ final class ConsoleDeveloperBrowserTest {
     void start(@TempDir Path directory) throws IOException {
         node = new ProtectedNode(directory);
         admin = node.header("admin");
-        node.output("admin", "config unprotect --profile prod");
+        node.output("admin", "config unprotect --env prod");
         put("/v1/access/roles/developers", """
             {"permissions":["read config application/*","read config billing/*","read config orders/*","write config orders/*",
                             "read secret@staging orders/*"]}""");
@@ -68,7 +68,7 @@ final class ConsoleDeveloperBrowserTest {
                         + " --to orders/_base/");
         node.output("admin", "config set orders/staging/maps/token --secret");
         node.output("admin", "config set orders/prod/db/password --secret");
-        node.output("admin", "config protect --profile prod --approvers leads");
+        node.output("admin", "config protect --env prod --approvers leads");
         page.onResponse(response -> {
             if (response.status() == 401 || response.status() == 403) {
                 refusals.add(response.url());

@@ -37,7 +37,7 @@ final class ConsoleIncidentBrowserTest {
     void start(@TempDir Path directory) throws IOException {
         node = new ProtectedNode(directory);
         admin = node.header("admin");
-        run("config unprotect --profile prod");
+        run("config unprotect --env prod");
         node.addLimitedUser("oncall", "read config *", "write config *", "write incident *", "read key *");
         page.addInitScript("sessionStorage.setItem('parley.token', '"
                 + node.header("oncall").strip().replaceAll("(?s).* ", "") + "')");
@@ -165,7 +165,7 @@ final class ConsoleIncidentBrowserTest {
         String good = production();
         long bad = send("POST", "/v1/config-releases", """
                 {"changes":[{"path":"orders/prod/a","value":1}, {"path":"orders/prod/b","value":2}]}""").revision();
-        run("config protect --profile prod --approvers leads");
+        run("config protect --env prod --approvers leads");
         node.run("oncall", "config undo --plan " + bad).assertFails(ExitCode.OK, "overrides a protection");
         visit("services?service=orders&tab=history");
         click("Roll back revision " + bad);

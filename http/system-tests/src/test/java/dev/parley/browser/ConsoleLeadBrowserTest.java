@@ -39,7 +39,7 @@ final class ConsoleLeadBrowserTest {
     void start(@TempDir Path directory) throws IOException {
         node = new ProtectedNode(directory);
         admin = node.header("admin");
-        node.output("admin", "config unprotect --profile prod");
+        node.output("admin", "config unprotect --env prod");
         node.addLimitedUser("owner", "read config *", "write config *", "manage config *", "read secret@prod *");
         node.output("admin", "config set orders/staging/db/password --secret");
         node.output("admin", "config set application/prod/smtp --secret");
@@ -146,7 +146,7 @@ final class ConsoleLeadBrowserTest {
         assertTrue(node.output("admin", "config protections").endsWith("default stages 1,zone=a:10m 50%:1h"));
 
         choose("Protection of prod in every service", "Change…");
-        node.output("admin", "config protect --profile prod --approvals 3");
+        node.output("admin", "config protect --env prod --approvals 3");
         click("Save");
         assertThat(dialog()).containsText("Nothing was saved, because admin has changed the protection");
         click("Cancel");

@@ -38,7 +38,7 @@ final class ConsolePlanBrowserTest {
         Site(Path directory) throws IOException {
             node = new ProtectedNode(directory);
             admin = node.header("admin");
-            run("config unprotect --profile prod");
+            run("config unprotect --env prod");
             run("config set orders/staging/token --secret");
             first = send("POST", "/v1/config-releases", """
                     {"changes":[

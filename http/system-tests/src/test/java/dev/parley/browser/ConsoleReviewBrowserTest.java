@@ -41,7 +41,7 @@ final class ConsoleReviewBrowserTest {
     /** The steps share one test, because starting the browser takes longer than any of them. */
     @Test
     void productionIsChangedByTwoUsersOrInAnEmergency() throws IOException {
-        node.output("admin", "config protect --profile prod --approvers leads,developers --staged");
+        node.output("admin", "config protect --env prod --approvers leads,developers --staged");
         String id = theAuthorAsksButCannotApprove();
         anotherUserApprovesByCommand(id);
         aRollbackIsRequestedAndWithdrawn();
@@ -147,7 +147,7 @@ final class ConsoleReviewBrowserTest {
     }
 
     private void anEmergencyOverridesAFreeze() throws IOException {
-        node.output("admin", "config freeze --profile prod --comment sale");
+        node.output("admin", "config freeze --env prod --comment sale");
         // An open console would reload itself without its token.
         page.navigate("http://127.0.0.1:" + node.server().port() + "/livez");
         page.evaluate("sessionStorage.clear()");
@@ -165,7 +165,7 @@ final class ConsoleReviewBrowserTest {
 
     private void anUntriedTargetIsAcceptedWhenContinuing() {
         node.output("admin", "config set reports/live/pool 1");
-        node.output("admin", "config protect --profile live --approvals 0 --staged --min-duration 1s");
+        node.output("admin", "config protect --env live --approvals 0 --staged --min-duration 1s");
         visit("view=rollouts&rollout=" + node.output("admin", "config set reports/live/pool 2 --stage 1:1s"));
         click("Continue…");
         page.getByLabel("get the change untried: reports/live").check();
@@ -175,8 +175,7 @@ final class ConsoleReviewBrowserTest {
 
     private void aRolloutStartsFromTheDefaultStagesOfItsProtection() {
         node.output("admin", "config set reports/beta/pool 1");
-        node.output(
-                "admin", "config protect --profile beta --approvals 0 --staged --stage 1,zone=a:90s --stage 25%:2h");
+        node.output("admin", "config protect --env beta --approvals 0 --staged --stage 1,zone=a:90s --stage 25%:2h");
         visit("path=reports/beta/pool");
         edit("2");
         assertThat(page.locator("dialog .stage")).hasCount(2);
@@ -208,7 +207,7 @@ final class ConsoleReviewBrowserTest {
     }
 
     private String poolOf(String labels) {
-        return node.output("dev", "config get orders/prod/pool --client web," + labels);
+        return node.output("dev", "config get orders/prod/pool --instance web," + labels);
     }
 
     private void visit(String query) {

@@ -215,7 +215,7 @@ final class ConfigProcessTest {
         cli("ack", "web-1", "cli/", next);
         cli("ack", "web-2", "cli/", next, "--rejected", "no such host");
         assertTrue(cli("acks", "cli/").contains("web-2  cli/*  " + next + "  rejected: no such host  "));
-        assertEquals(1, cli("acks", "--client", "web-1").lines().count());
+        assertEquals(1, cli("acks", "--instance", "web-1").lines().count());
     }
 
     private String cli(String... arguments) {

@@ -136,9 +136,9 @@ final class HealthQueryProcessTest {
             String target = "/v1/config-apps/orders?profiles=prod&client=web-" + i + ",zone=b";
             await("a read", () -> client.get(through, target).status() == 200);
         }
-        await("the instances of all nodes", () -> run("config instances orders --profile prod")
-                .output()
-                .matches("(web-\\d  zone=b  prod .*\n){3}"));
+        await(
+                "the instances of all nodes",
+                () -> run("config instances orders --env prod").output().matches("(web-\\d  zone=b  prod .*\n){3}"));
     }
 
     private CommandRun run(String line) {

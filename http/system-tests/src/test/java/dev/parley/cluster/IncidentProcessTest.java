@@ -40,7 +40,7 @@ final class IncidentProcessTest {
             cluster.startFounders(NODES);
             setUpTeam();
             try (var instance =
-                    start("ann", "run orders --profile prod --client o1 -- sh -c 'echo $DB_POOL; exec sleep 600'")) {
+                    start("ann", "run orders --env prod --instance o1 -- sh -c 'echo $DB_POOL; exec sleep 600'")) {
                 awaitPool(instance, "20");
                 repairRelease(instance);
                 repairRollout(instance);
@@ -55,7 +55,7 @@ final class IncidentProcessTest {
         Path files = Files.createDirectory(directory.resolve("config"));
         Files.writeString(files.resolve("orders-prod.yml"), "db:\n  pool: 20\n");
         Files.writeString(files.resolve("orders.schema.json"), "{\"type\":\"object\"}");
-        run("ann", "config apply config --profiles prod");
+        run("ann", "config apply config --env prod");
         run("ann", "config schema set orders/prod/db/pool '{\"type\":\"integer\"}'");
 
         List<String> setup = GUIDE_SETUP
@@ -102,7 +102,7 @@ final class IncidentProcessTest {
     }
 
     private void repairDeletion() {
-        String deletion = run("ann", "app delete orders --force --emergency 'the wrong service'")
+        String deletion = run("ann", "service delete orders --force --emergency 'the wrong service'")
                 .out()
                 .getFirst();
 

@@ -43,7 +43,6 @@ import dev.parley.http.cli.run.RunProgramCommand;
 import dev.parley.http.cli.shared.client.CommentOption;
 import dev.parley.http.cli.shared.output.OutputForm;
 import dev.parley.http.cli.shared.output.PrintingCommand;
-import dev.parley.http.cli.shared.terminal.Aliases;
 import dev.parley.http.cli.shared.terminal.BaseCommand;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
@@ -95,7 +94,7 @@ public final class CommandTree {
         this.terminal = terminal;
         root = new CommandLine(new Root());
         Map<String, Supplier<Object>> commands = commands(terminal);
-        String chosen = words.isEmpty() ? "" : Aliases.resolve(Aliases.Kind.COMMAND, words.getFirst());
+        String chosen = words.isEmpty() ? "" : words.getFirst();
         boolean needsAll = chosen.equals("completion") || !commands.containsKey(chosen);
         List<String> rest = needsAll ? List.of() : words.subList(1, words.size());
         commands.forEach((name, command) -> {
@@ -323,8 +322,7 @@ public final class CommandTree {
     }
 
     private static String firstLine(Exception failure) {
-        return Aliases.resolveIn(
-                String.valueOf(failure.getMessage()).lines().findFirst().orElse(""));
+        return String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
     }
 
     /** Without a command: says which there are. */

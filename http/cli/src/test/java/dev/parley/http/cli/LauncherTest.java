@@ -150,7 +150,7 @@ final class LauncherTest {
         assertTrue(words("", "kv", "put", "dev", "a node b").contains(quickCompiler));
         assertTrue(
                 words("", "-o", "node", "lock", "a", "--", "node", "server.js").contains(quickCompiler));
-        List<String> run = words("", "run", "orders", "--profile", "dev", "--", "node", "server.js");
+        List<String> run = words("", "run", "orders", "--env", "dev", "--", "node", "server.js");
         assertTrue(run.contains(quickCompiler) && run.contains("-Xms4m"), run.toString());
     }
 

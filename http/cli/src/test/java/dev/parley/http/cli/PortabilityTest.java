@@ -54,7 +54,7 @@ final class PortabilityTest {
         try (var server = TestServer.start()) {
             server.node().useNewestFormat();
 
-            run(server, "config apply C:\\config --folders profile --yes");
+            run(server, "config apply C:\\config --folders env --yes");
             assertEquals("20", run(server, "config get orders/prod/db/pool").strip());
 
             run(server, "config export C:\\export --open-secrets");

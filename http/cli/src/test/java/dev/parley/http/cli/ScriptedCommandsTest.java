@@ -40,11 +40,11 @@ final class ScriptedCommandsTest {
     void aNewApplicationLacksOnlyTheRestartLockThatTheCallerCannotGrant() throws IOException {
         node.addLimitedUser("pipeline", "manage access *", "read access *", "read config *", "read secret *");
 
-        node.run("pipeline", "app new orders --profile prod --out " + directory.resolve("orders"))
+        node.run("pipeline", "service new orders --env prod --out " + directory.resolve("orders"))
                 .assertFails(ExitCode.OK, "you cannot grant \"read lock restarts.orders.prod\"");
         assertEquals("20", node.output("orders", "config get orders/prod/pool"));
 
-        node.run("pipeline", "app new billing --out " + directory.resolve("billing"))
+        node.run("pipeline", "service new billing --out " + directory.resolve("billing"))
                 .assertFails(ExitCode.FAILED, "403");
         assertFalse(admin("role list").contains("billing"));
     }

@@ -8,14 +8,12 @@ public final class AppCommands {
     private AppCommands() {}
 
     public static CommandLine line() {
-        CommandLine group = CommandGroup.of(
+        return CommandGroup.of(
                 "service",
                 "Lists, sets up, renames and deletes services.",
                 new ListServicesCommand(),
                 new NewAppCommand(),
                 new RenameAppCommand(),
                 new DeleteAppCommand());
-        group.getCommandSpec().aliases("app");
-        return group;
     }
 }

@@ -19,7 +19,7 @@ final class ConfigAckCommands {
     @Command(name = "acks", description = "Lists the revision that each instance last reported.")
     static final class List extends AskingCommand {
         @Option(
-                names = {"--instance", "--client"},
+                names = "--instance",
                 converter = OneLine.class,
                 paramLabel = "<name>",
                 description = "List only the reports of this instance.")

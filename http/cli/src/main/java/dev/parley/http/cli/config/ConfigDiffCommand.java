@@ -30,7 +30,7 @@ public final class ConfigDiffCommand extends AskingCommand {
     String prefix = "";
 
     @Option(
-            names = {"--service", "--app"},
+            names = "--service",
             converter = OneLine.class,
             paramLabel = "<service>",
             description = "Compare the values that this service gets in the environments <from> and <to>.")

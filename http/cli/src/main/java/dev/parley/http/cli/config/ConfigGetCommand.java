@@ -35,7 +35,7 @@ public final class ConfigGetCommand extends AskingCommand {
     boolean relative;
 
     @Option(
-            names = {"--service", "--app"},
+            names = "--service",
             converter = OneLine.class,
             paramLabel = "<service>",
             description = "Print the merged configuration of this service. Secrets stay sealed.")

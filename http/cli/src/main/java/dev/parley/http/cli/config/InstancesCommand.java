@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
                 + " old configuration), canary, rejected, gone or unknown.")
 public final class InstancesCommand extends AskingCommand {
     @Option(
-            names = {"--env", "--profile", "--profiles"},
+            names = "--env",
             converter = OneLine.class,
             split = ",",
             paramLabel = "<environment>",

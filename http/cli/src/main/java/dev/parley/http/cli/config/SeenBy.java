@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 /** The option that selects which client's view of a roll-out a command shows. */
 public final class SeenBy {
     @Option(
-            names = {"--instance", "--client"},
+            names = "--instance",
             converter = OneLine.class,
             paramLabel = "<instance>",
             description = "Show the values that this instance gets during a roll-out. Give its name and labels, such"

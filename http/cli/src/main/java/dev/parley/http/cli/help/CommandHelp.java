@@ -1,6 +1,5 @@
 package dev.parley.http.cli.help;
 
-import dev.parley.http.cli.shared.terminal.Aliases;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -116,12 +115,11 @@ public final class CommandHelp {
 
     /**
      * Marks a required option, which the abbreviated synopsis does not show. Also masks punctuation with letters, because picocli
-     * would otherwise wrap lines inside addresses and file names. Leaves out aliases.
+     * would otherwise wrap lines inside addresses and file names.
      */
     private static OptionSpec forLayout(OptionSpec option) {
         String description = String.join(" ", option.description()) + (option.required() ? " Required." : "");
         return option.toBuilder()
-                .names(Aliases.shownNames(option).toArray(String[]::new))
                 .description(translate(description, PUNCTUATION, MASKS))
                 .build();
     }

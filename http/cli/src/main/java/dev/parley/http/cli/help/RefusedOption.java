@@ -1,6 +1,5 @@
 package dev.parley.http.cli.help;
 
-import dev.parley.http.cli.shared.terminal.Aliases;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,7 +24,7 @@ public final class RefusedOption {
         if (option == null || !sentence.matches()) {
             return failure;
         }
-        String flag = Aliases.nameOf(option);
+        String flag = option.longestName();
         // The rule for a field also describes its JSON form, which the command takes care of.
         String rule = sentence.group(1).replace(": a string with a whole number", ": a whole number");
         CommandFailure named = failure.withMessage(flag + " " + rule);

@@ -1,7 +1,6 @@
 package dev.parley.http.cli.help;
 
 import dev.parley.http.Nearest;
-import dev.parley.http.cli.shared.terminal.Aliases;
 import dev.parley.http.cli.shared.terminal.ProgramArguments;
 import java.util.List;
 import java.util.Locale;
@@ -66,7 +65,7 @@ public final class UnknownWords {
                 .toList();
         return Nearest.to("--" + name, known)
                 .filter(nearest -> Nearest.distance("--" + name, nearest) <= name.length() / 2)
-                .map(nearest -> "; did you mean " + Aliases.resolve(Aliases.Kind.OPTION, nearest) + "?")
+                .map(nearest -> "; did you mean " + nearest + "?")
                 .orElse("");
     }
 
@@ -93,7 +92,8 @@ public final class UnknownWords {
             case "nx" -> use(command, "--if-revision", " 0");
             case "ex", "px", "expire" -> use(command, "--ttl", " 30s");
             case "consistency" -> use(command, "--stale", "");
-            case "environment", "e" -> use(command, "--env", "");
+            case "environment", "e", "profile", "profiles" -> use(command, "--env", "");
+            case "client" -> use(command, "--instance", "");
             case "service", "app", "application" ->
                 use(command, "--service", "").or(() -> asArgument(command, "<service>"));
             case "token", "token-file", "user", "password" ->
@@ -178,7 +178,7 @@ public final class UnknownWords {
                 .filter(entry -> entry.getValue().getSubcommands().containsKey(word))
                 .map(entry -> entry.getKey() + " " + word)
                 .findFirst()
-                .or(() -> Nearest.to(word, names).map(name -> Aliases.resolve(Aliases.Kind.COMMAND, name)))
+                .or(() -> Nearest.to(word, names))
                 .map(meant -> "; did you mean " + meant + "?")
                 .orElse("");
     }
@@ -213,6 +213,7 @@ public final class UnknownWords {
                     case "auth", "acl" -> "to control access, see: parley access --help";
                     case "leave", "move-leader" -> "before you stop a node, run: parley members drain <node>";
                     case "join", "members add" -> "a new node joins by itself, see --join in: parley node --help";
+                    case "app", "application" -> "to manage services, see: parley service --help";
                     case "services", "apps", "environments", "envs", "catalog" ->
                         "to list the services and their environments, run: parley service list";
                     case "service get", "service show" ->

@@ -62,7 +62,7 @@ public final class HookCommands {
         List<String> events = new ArrayList<>();
 
         @Option(
-                names = {"--env", "--profile", "--profiles"},
+                names = "--env",
                 converter = OneLine.class,
                 split = ",",
                 paramLabel = "<environment>",

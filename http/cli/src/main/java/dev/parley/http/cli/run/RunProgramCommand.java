@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
                 + " the change, which stops a roll-out. Exits with the program's exit code.")
 public final class RunProgramCommand extends BaseCommand implements Callable<Integer> {
     @Option(
-            names = {"--env", "--profile"},
+            names = "--env",
             split = ",",
             converter = OneLine.class,
             paramLabel = "<environment>",
@@ -46,7 +46,7 @@ public final class RunProgramCommand extends BaseCommand implements Callable<Int
     List<String> profiles;
 
     @Option(
-            names = {"--instance", "--client"},
+            names = "--instance",
             converter = OneLine.class,
             paramLabel = "<name,label=value>",
             description = "The unique name of this instance, and the labels by which roll-out stages select it."

@@ -66,7 +66,7 @@ final class IssuerCommandsTest {
     void anApplicationAuthenticatesWithABareJwtInItsAccessFile() throws IOException {
         Path keys = Files.writeString(directory.resolve("jwks.json"), "\uFEFF" + provider.keySet() + "\r\n");
         run(putIssuer + " --keys " + keys, ExitCode.OK, "issuer k8s");
-        run("app new orders --profile prod --issuer k8s --claim sub=shop:*", ExitCode.OK, "not a wildcard");
+        run("service new orders --env prod --issuer k8s --claim sub=shop:*", ExitCode.OK, "not a wildcard");
         run("user put orders.prod --issuer k8s --claim sub=shop:orders", ExitCode.OK, "user orders.prod");
         run("user list", ExitCode.OK, "prod (k8s sub=shop:orders)");
         server.put("/v1/access", "{\"mode\":\"enforce\"}");
@@ -96,6 +96,6 @@ final class IssuerCommandsTest {
         run(putIssuer + " --group ops", ExitCode.USAGE, "the form group=role");
         run("user put job --issuer k8s", ExitCode.USAGE, "at least one --claim");
         run("user put job --issuer k8s --claim ref=a --claim ref=b", ExitCode.USAGE, "twice");
-        run("app new orders", ExitCode.USAGE, "--out");
+        run("service new orders", ExitCode.USAGE, "--out");
     }
 }

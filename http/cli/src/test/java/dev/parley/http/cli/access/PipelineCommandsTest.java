@@ -173,10 +173,10 @@ final class PipelineCommandsTest {
                     "access can dev write key a",
                     "doctor",
                     "locks acquire a --wait 0s",
-                    "config plan " + files + " --profiles prod --exit-code")) {
+                    "config plan " + files + " --env prod --exit-code")) {
                 node.run("outsider", line).assertFails(UNDETERMINED_EXIT_CODE, "Could not find out");
             }
-            node.run("outsider", "config plan " + files + " --profiles prod").assertFails(ExitCode.FAILED, "403");
+            node.run("outsider", "config plan " + files + " --env prod").assertFails(ExitCode.FAILED, "403");
             node.run("admin", "access can dev write key a").assertFails(ExitCode.FAILED, "may not");
         }
     }
@@ -193,7 +193,8 @@ final class PipelineCommandsTest {
             assertTrue(doctor.outputSoFar().contains("The claims of deploy"), doctor::outputSoFar);
             assertFalse(node.output("admin", "user put deploy --json --claim event_name=push" + claims)
                     .contains("warning"));
-            node.run("admin", "app new a --issuer ci --claim repository_id=7").assertFails(ExitCode.OK, "stranger");
+            node.run("admin", "service new a --issuer ci --claim repository_id=7")
+                    .assertFails(ExitCode.OK, "stranger");
 
             node.output("dev", "token new --out " + directory.resolve("leaked"));
             String kept = AccessFile.idOf(AccessFile.headers(directory.resolve("dev")));

@@ -99,7 +99,7 @@ final class TeamCommandsTest {
         as("admin", "config", "set", "orders/prod/pool", "20");
         Path files = Files.createDirectory(directory.resolve("config"));
         Files.writeString(files.resolve("orders-staging.yml"), "pool: 5\n");
-        as("developer", "config", "apply", files.toString(), "--profiles", "staging");
+        as("developer", "config", "apply", files.toString(), "--env", "staging");
 
         assertEquals(
                 List.of("orders/staging/pool", "showing only the paths that you may read"),
@@ -152,7 +152,7 @@ final class TeamCommandsTest {
         assertContains("manage hook chat", run(false, "developer", "hook", "put", "chat", url));
         assertContains("will not be called", as("admin", "hook", "put", "chat", url, "--event", "breaker_opened"));
         assertContains(
-                "no service has the environment prd", as("admin", "hook", "put", "chat", url, "--profile", "prod,prd"));
+                "no service has the environment prd", as("admin", "hook", "put", "chat", url, "--env", "prod,prd"));
         var result = new RecordHookResult("chat", server.revision(), "config_changed", "HTTP 400");
         server.node().replica().submit(Submission.of(result), Duration.ofSeconds(30));
         assertContains("failed: HTTP 400", as("admin", "hook", "list"));
@@ -199,7 +199,7 @@ final class TeamCommandsTest {
     @Test
     void removingAUserSaysWhatEndedAndNamesOnlyWhatTheCallerMayRead() {
         as("developer", "config", "set", "orders/staging/pool", "1", "--review");
-        as("admin", "config", "protect", "--profile", "prod", "--except", "developer");
+        as("admin", "config", "protect", "--env", "prod", "--except", "developer");
         as("admin", "config", "protect", "--prefix", "merger/", "--except", "developer");
         as("admin", "role", "put", "staff", "manage access *", "write config@staging *", "read config@staging *");
         as("admin", "user", "put", "sam", "staff");
@@ -216,7 +216,7 @@ final class TeamCommandsTest {
     void aCommentReachesTheLedgerAndTheEvents() throws IOException {
         String comment = "100% für\nOPS+7";
         as("admin", "user", "put", "bob", "developers", "--comment", comment);
-        as("admin", "config", "protect", "--profile", "prod", "--comment", "before the sale");
+        as("admin", "config", "protect", "--env", "prod", "--comment", "before the sale");
 
         String token = Files.readString(directory.resolve("admin")).strip();
         assertEquals(

@@ -46,11 +46,11 @@ final class AppCommandsTest {
     @BeforeEach
     void start() throws IOException {
         node = new ProtectedNode(directory);
-        admin("config unprotect --profile prod");
+        admin("config unprotect --env prod");
         admin("config set shop/prod/password --secret");
         admin("config set shop/_schema {\"required\":[\"password\"]}");
         admin("config schema set shop/*/pool {\"type\":\"integer\"}");
-        admin("app new shop --profile prod --out " + directory.resolve("instance"));
+        admin("service new shop --env prod --out " + directory.resolve("instance"));
         node.addLimitedUser("team", "read config shop/*", "write config@prod shop/*", "read lock restarts.shop.*");
     }
 
@@ -66,29 +66,32 @@ final class AppCommandsTest {
 
     @Test
     void aRenameKeepsTokensWorkingAndADeletionRevokesThem() {
-        admin("app new cart --out " + directory.resolve("writer"));
+        admin("service new cart --out " + directory.resolve("writer"));
         admin("config set cart/prod/n 1");
-        admin("app rename cart basket");
+        admin("service rename cart basket");
         node.output("writer", "kv put cart/7 paid");
-        admin("app delete basket");
+        admin("service delete basket");
         assertRefused("writer", "kv get cart/7", "401");
 
         admin("user put ann app-shop.prod");
-        admin("app new store-api --out " + directory.resolve("neighbour"));
+        admin("service new store-api --out " + directory.resolve("neighbour"));
         node.output("neighbour", "config set store-api/prod/n 1");
         long before = node.server().revision();
-        admin("app rename shop store --plan");
-        node.runAtTerminal("admin", "app delete shop", "n\n").assertFails(ExitCode.FAILED, "delete the user shop.prod");
+        admin("service rename shop store --plan");
+        node.runAtTerminal("admin", "service delete shop", "n\n")
+                .assertFails(ExitCode.FAILED, "delete the user shop.prod");
         assertEquals(before, node.server().revision());
 
         assertRefused(
-                "admin", "app rename shop store --comment " + "x".repeat(2_000), "copied to store remain in effect");
-        admin("app rename shop store");
-        assertEquals("", admin("app rename shop store"));
+                "admin",
+                "service rename shop store --comment " + "x".repeat(2_000),
+                "copied to store remain in effect");
+        admin("service rename shop store");
+        assertEquals("", admin("service rename shop store"));
         assertRenamed();
 
-        admin("app delete store");
-        assertEquals("", admin("app delete store"));
+        admin("service delete store");
+        assertEquals("", admin("service delete store"));
         assertEquals("store-api/prod/n", admin("config list store"));
         assertEquals("", admin("config schema list"));
         assertRefused("instance", "config list", "401");
@@ -100,15 +103,15 @@ final class AppCommandsTest {
     void aProtectedRenameRemovesNothingUntilItIsApprovedAndASecondRunFinishesIt() {
         admin("config protect --prefix shop/prod/");
         long before = node.server().revision();
-        assertRefused("admin", "app rename shop store", "--review");
+        assertRefused("admin", "service rename shop store", "--review");
         assertEquals(before, node.server().revision());
 
-        String review = admin("app rename shop store --review");
+        String review = admin("service rename shop store --review");
         assertEquals("hunter2", node.output("instance", "config get shop/prod/password --secret"));
         admin("user put lead root");
         node.output("lead", "config review approve " + review);
-        assertRefused("admin", "app rename shop orders", "there is no service named shop");
-        admin("app rename shop store");
+        assertRefused("admin", "service rename shop orders", "there is no service named shop");
+        admin("service rename shop store");
 
         assertRenamed();
         assertEquals("prefix store/prod/: 1 approval", admin("config protections"));
@@ -117,13 +120,13 @@ final class AppCommandsTest {
     @Test
     @Tag("slow")
     void aRequiredRolloutNamesItsUntriedTargetsAndNeedsNoEmergency() {
-        admin("config protect --profile prod --staged --min-duration 1s --stage 1:1s");
+        admin("config protect --env prod --staged --min-duration 1s --stage 1:1s");
         String untried = "no instance can try the change: shop/prod";
 
-        assertRefused("admin", "app delete shop", "--stage 1:1s, which is the default with --review");
-        assertTrue(admin("app delete shop --review --plan").contains(untried));
-        assertFalse(admin("app delete shop --emergency now --plan").contains(untried));
-        var request = node.run("admin", "app delete shop --review");
+        assertRefused("admin", "service delete shop", "--stage 1:1s, which is the default with --review");
+        assertTrue(admin("service delete shop --review --plan").contains(untried));
+        assertFalse(admin("service delete shop --emergency now --plan").contains(untried));
+        var request = node.run("admin", "service delete shop --review");
         request.assertFails(ExitCode.OK, untried);
 
         String approved =
@@ -148,29 +151,29 @@ final class AppCommandsTest {
                                     "If-None-Match: " + etag,
                                     "\r\n")
                             .getBytes(StandardCharsets.UTF_8));
-            assertRefused("admin", "app rename shop store", "web-1");
-            assertRefused("admin", "app delete shop", "web-1");
+            assertRefused("admin", "service rename shop store", "web-1");
+            assertRefused("admin", "service delete shop", "web-1");
 
-            admin("app rename shop store --keep");
+            admin("service rename shop store --keep");
             assertEquals("hunter2", node.output("instance", "config get shop/prod/password --secret"));
-            admin("app delete shop --force");
+            admin("service delete shop --force");
         }
         assertRenamed();
     }
 
     @Test
     void aRefusedCommandLeavesTheApplicationAlone() {
-        assertRefused("admin", "app rename shop orders", "already exists");
-        assertRefused("admin", "app delete shpo", "no service named shpo");
-        assertRefused("dev", "app rename shop store", "read secret shop/prod/*");
+        assertRefused("admin", "service rename shop orders", "already exists");
+        assertRefused("admin", "service delete shpo", "no service named shpo");
+        assertRefused("dev", "service rename shop store", "read secret shop/prod/*");
         admin("config set shop/prod/a/b 1");
         admin("config set shop/prod/a.b 2");
-        assertRefused("admin", "app rename shop store", "define the same name");
-        admin("config freeze --profile prod");
-        assertRefused("admin", "app delete shop", "frozen");
-        admin("config unfreeze --profile prod");
+        assertRefused("admin", "service rename shop store", "define the same name");
+        admin("config freeze --env prod");
+        assertRefused("admin", "service delete shop", "frozen");
+        admin("config unfreeze --env prod");
         assertRefused(
-                "admin", "app delete shop", "roll-out " + admin("config set shop/prod/added 1 --stage zone=a:1h"));
+                "admin", "service delete shop", "roll-out " + admin("config set shop/prod/added 1 --stage zone=a:1h"));
 
         assertEquals("hunter2", node.output("instance", "config get shop/prod/password --secret"));
     }
@@ -178,8 +181,8 @@ final class AppCommandsTest {
     @Test
     void theApproverOfARenameIsToldWhoWouldBeLockedOut() {
         admin("config set cart/prod/n 1");
-        admin("app new cart --profile prod --out " + directory.resolve("cart"));
-        String review = node.output("dev", "app rename cart basket --review");
+        admin("service new cart --env prod --out " + directory.resolve("cart"));
+        String review = node.output("dev", "service rename cart basket --review");
         assertTrue(admin("config review show " + review).contains("the user cart.prod may read cart but not basket"));
         assertFalse(node.output("lead", "config review show " + review).contains("cart.prod"));
         node.runAtTerminal("lead", "config review approve " + review, "n\n")
@@ -187,9 +190,9 @@ final class AppCommandsTest {
         node.run("lead", "config review approve " + review)
                 .assertFails(ExitCode.OK, "parley service rename cart basket");
 
-        admin("app rename cart basket");
+        admin("service rename cart basket");
         assertEquals("1", node.output("cart", "config get basket/prod/n"));
-        assertFalse(admin("config review show " + admin("app rename basket bag --review"))
+        assertFalse(admin("config review show " + admin("service rename basket bag --review"))
                 .contains("will get 403"));
     }
 

@@ -109,7 +109,7 @@ final class NewAppCommandTest {
     @ValueSource(strings = {"orders orders-api-v2 orders-api", "orders-api orders-api-v2 orders"})
     void applicationsWithSimilarNamesShareNothing(String order) {
         for (String name : order.split(" ", -1)) {
-            assertEquals(ExitCode.OK, create("app", "new", name), printed::toString);
+            assertEquals(ExitCode.OK, create("service", "new", name), printed::toString);
         }
         for (String permission : List.of(
                 "write key orders-api/7",
@@ -135,7 +135,7 @@ final class NewAppCommandTest {
         for (String name : order.split(" ", -1)) {
             assertEquals(
                     ExitCode.OK,
-                    create("app", "new", name, "--profile", "prod", "--coordinate", name),
+                    create("service", "new", name, "--env", "prod", "--coordinate", name),
                     printed::toString);
         }
         for (String permission : List.of(
@@ -156,7 +156,7 @@ final class NewAppCommandTest {
 
     @Test
     void anEnvironmentCanCoordinateUnderItsOwnName() {
-        String[] command = {"app", "new", "orders", "--profile", "test", "--coordinate", "orders.test"};
+        String[] command = {"service", "new", "orders", "--env", "test", "--coordinate", "orders.test"};
         assertEquals(ExitCode.OK, create(command), printed::toString);
         assertEquals(ExitCode.OK, create(command), printed::toString);
 
@@ -164,7 +164,7 @@ final class NewAppCommandTest {
         assertFalse(may("orders.test", "write lock orders-indexer"));
         assertFalse(may("orders.test", "write key services/orders/a:1"));
         for (String malformed : List.of("", ",", "*", "a/b")) {
-            assertEquals(ExitCode.USAGE, create("app", "new", "orders", "--coordinate", malformed), malformed);
+            assertEquals(ExitCode.USAGE, create("service", "new", "orders", "--coordinate", malformed), malformed);
         }
     }
 
@@ -172,9 +172,9 @@ final class NewAppCommandTest {
     void aUserTakesOnlyTheTurnsOfItsOwnService() {
         List<String> applications = List.of("a", "a.b", "a-b", "a_-b", "restarts", "x".repeat(100), "x".repeat(101));
         for (String application : applications) {
-            assertEquals(ExitCode.OK, create("app", "new", application), printed::toString);
+            assertEquals(ExitCode.OK, create("service", "new", application), printed::toString);
         }
-        assertEquals(ExitCode.OK, create("app", "new", "a", "--profile", "b,c"), printed::toString);
+        assertEquals(ExitCode.OK, create("service", "new", "a", "--env", "b,c"), printed::toString);
 
         for (String application : applications) {
             for (String profiles : List.of("b", "c", "b,c", "b.c", "b,c,d", "p".repeat(100))) {
@@ -191,7 +191,7 @@ final class NewAppCommandTest {
 
     @Test
     void theDoctorNamesOverlappingRolesOfEarlierReleases() {
-        create("app", "new", "orders-api", "--profile", "prod");
+        create("service", "new", "orders-api", "--env", "prod");
         run("role", "put", "app-orders", "write key orders/*", "read config orders-*");
         run("doctor");
         assertTrue(
@@ -201,15 +201,15 @@ final class NewAppCommandTest {
 
     @Test
     void theNameOfAnotherApplicationOrUserIsRefused() {
-        create("app", "new", "orders", "--profile", "prod");
-        assertEquals(ExitCode.FAILED, create("app", "new", "orders.prod"));
+        create("service", "new", "orders", "--env", "prod");
+        assertEquals(ExitCode.FAILED, create("service", "new", "orders.prod"));
         assertFalse(may("orders.prod", "write key orders.prod/7"));
-        assertEquals(ExitCode.OK, create("app", "new", "orders", "--profile", "prod"), printed::toString);
+        assertEquals(ExitCode.OK, create("service", "new", "orders", "--env", "prod"), printed::toString);
 
         run("user", "put", "ann", "root");
-        assertEquals(ExitCode.FAILED, create("app", "new", "ann"));
+        assertEquals(ExitCode.FAILED, create("service", "new", "ann"));
         assertTrue(may("ann", "manage cluster"));
-        assertEquals(ExitCode.USAGE, create("app", "new", "application"));
+        assertEquals(ExitCode.USAGE, create("service", "new", "application"));
     }
 
     @Test
@@ -217,6 +217,6 @@ final class NewAppCommandTest {
         run("user", "put", "ann", "root");
         assertEquals(ExitCode.USAGE, create("token", "new", ""));
         assertEquals(ExitCode.USAGE, create("token", "new", "ann", "--ttl", ""));
-        assertEquals(ExitCode.USAGE, create("app", "new", "orders", "--profile", ","));
+        assertEquals(ExitCode.USAGE, create("service", "new", "orders", "--env", ","));
     }
 }

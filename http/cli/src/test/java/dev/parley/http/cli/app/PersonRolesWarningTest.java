@@ -25,10 +25,10 @@ final class PersonRolesWarningTest {
         try (var provider = new TestProvider();
                 var node = new ProtectedNode(directory)) {
             node.output("admin", "config set shop/test/pool 1");
-            node.output("admin", "app new shop --out " + directory.resolve("shop"));
+            node.output("admin", "service new shop --out " + directory.resolve("shop"));
             node.output(
                     "admin", "issuer put corp --url " + provider.url() + " --audience parley --group team=app-shop");
-            assertFalse(warningsOf(node, "app rename shop store --plan").contains(WARNING));
+            assertFalse(warningsOf(node, "service rename shop store --plan").contains(WARNING));
 
             var signIn = new IssuerCommand.SignIn(
                     "corp", "1", "ann", List.of("app-shop"), "t1", Bytes.EMPTY, Long.MAX_VALUE);
@@ -37,7 +37,7 @@ final class PersonRolesWarningTest {
                     .replica()
                     .submit(Submission.of(signIn).by(Submission.OPERATOR), Duration.ofSeconds(30));
 
-            for (String line : List.of("app rename shop store --plan", "user put ann developers")) {
+            for (String line : List.of("service rename shop store --plan", "user put ann developers")) {
                 String errors = warningsOf(node, line);
                 assertTrue(errors.contains(WARNING), line + ": " + errors);
             }

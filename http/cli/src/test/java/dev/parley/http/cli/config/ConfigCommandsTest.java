@@ -94,7 +94,7 @@ final class ConfigCommandsTest {
             db.password  (sealed)  orders/prod/db/password
             db.pool      20        orders/prod/db/pool, hides orders/_base/db/pool
             log.level    "info"    application/_base/log/level
-            """, printed("config explain orders --profile prod"));
+            """, printed("config explain orders --env prod"));
     }
 
     @ParameterizedTest
@@ -209,9 +209,9 @@ final class ConfigCommandsTest {
 
     @Test
     void getExportsAnApplicationOrARelativePrefix() {
-        assertEquals("DB_POOL='20'\nLOG_LEVEL='info'\n", printed("config get --app orders --profile prod --as env"));
+        assertEquals("DB_POOL='20'\nLOG_LEVEL='info'\n", printed("config get --service orders --env prod --as env"));
         assertEquals("db.pool=10\n", printed("config get orders/_base/ --relative --as properties"));
-        assertEquals(ExitCode.USAGE, run("config get --profile prod --as env", new byte[0]));
+        assertEquals(ExitCode.USAGE, run("config get --env prod --as env", new byte[0]));
     }
 
     @Test
@@ -224,7 +224,7 @@ final class ConfigCommandsTest {
         assertEquals("""
             {"path":"db.pool","type":"changed","from":20,"to":10}
             {"path":"tls","type":"removed","from":true}
-            """, printed("config diff --app orders prod dev"));
+            """, printed("config diff --service orders prod dev"));
         assertEquals(ExitCode.USAGE, run("config diff 1 orders/prod/", new byte[0]));
     }
 
@@ -241,8 +241,8 @@ final class ConfigCommandsTest {
 
     @Test
     void anApplicationWithAProfileCanOnlyReadItsLayersAndQueueForRestarts(@TempDir Path directory) {
-        printed("app new orders --profile prod --out " + directory.resolve("prod"));
-        printed("app new orders --profile dev --out " + directory.resolve("dev"));
+        printed("service new orders --env prod --out " + directory.resolve("prod"));
+        printed("service new orders --env dev --out " + directory.resolve("dev"));
         Set<String> expected =
                 new TreeSet<>(Set.of("read lock restarts.orders.prod", "write lock restarts.orders.prod"));
         for (String profile : List.of("_base", "prod", "default")) {

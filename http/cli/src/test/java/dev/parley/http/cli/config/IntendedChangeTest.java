@@ -36,7 +36,7 @@ final class IntendedChangeTest {
     @BeforeEach
     void start() throws IOException {
         node = new ProtectedNode(directory);
-        admin("config unprotect --profile prod");
+        admin("config unprotect --env prod");
     }
 
     @AfterEach
@@ -121,12 +121,12 @@ final class IntendedChangeTest {
         String files = file(
                 "shop-live.properties", "cart.open=false\nshared=false\nold=false\nword=false\ncount=2\nown=true\n");
 
-        admin("config apply " + files + " --profiles live");
+        admin("config apply " + files + " --env live");
 
         assertEquals(
                 "{\"DEBUG\":false,\"cart.open\":false,\"count\":\"2\",\"old\":\"false\",\"own\":\"true\",\"shared\":false,\"word\":\"false\"}",
                 stored("shop/live/"));
-        admin("config plan " + files + " --profiles live --exit-code");
+        admin("config plan " + files + " --env live --exit-code");
     }
 
     @Test
@@ -143,7 +143,7 @@ final class IntendedChangeTest {
     void strictCommandsRefuseDoubtfulChanges() throws IOException {
         admin("config set orders/_base/hosts [\"a\",\"b\"]");
         admin("config set orders/test/pool \"many\"");
-        String files = file("orders-prod.yml", "pool: many\n") + " --profiles prod";
+        String files = file("orders-prod.yml", "pool: many\n") + " --env prod";
         String review = node.output("dev", "config set orders/prod/pool true --review");
         String before = stored("");
 
@@ -167,7 +167,7 @@ final class IntendedChangeTest {
     @Test
     void strictCommandsMakeOrdinaryChangesAndThoseWithNotices() throws IOException {
         admin("config set orders/_base/hosts [\"a\",\"b\"]");
-        String files = file("orders-prod.properties", "pool=40\nhosts[0]=c\n") + " --profiles prod";
+        String files = file("orders-prod.properties", "pool=40\nhosts[0]=c\n") + " --env prod";
 
         admin("config set features/checkout true --strict");
         admin("config set orders/prod/pool 30 --strict --if-revision 4");
@@ -180,7 +180,7 @@ final class IntendedChangeTest {
         admin("config promote orders pool --from prod --to staging --strict");
         assertEquals("1", admin("config delete orders/prod/pool --strict"));
         assertEquals("0", admin("config delete orders/prod/pool --strict"));
-        admin("app rename orders billing --strict");
+        admin("service rename orders billing --strict");
         assertEquals("{\"pool\":50}", stored("billing/staging/"));
         assertEquals("1", admin("config delete --prefix billing/staging/ --strict"));
     }
@@ -217,7 +217,7 @@ final class IntendedChangeTest {
 
     @Test
     void aReadOfAMistypedNameWarns() {
-        for (String read : List.of("get --app %s --profile %s", "explain %s --profile %s", "diff --app %s prod %s")) {
+        for (String read : List.of("get --service %s --env %s", "explain %s --env %s", "diff --service %s prod %s")) {
             assertEquals("", errors("dev", "config " + read.formatted("orders", "prod")));
             assertTrue(errors("dev", "config " + read.formatted("orders", "prod,ue"))
                     .contains("the environment ue"));

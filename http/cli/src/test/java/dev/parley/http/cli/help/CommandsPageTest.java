@@ -3,7 +3,6 @@ package dev.parley.http.cli.help;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.http.cli.CommandTree;
-import dev.parley.http.cli.shared.terminal.Aliases;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.StandardOutput;
 import dev.parley.http.cli.shared.terminal.StreamKind;
@@ -64,7 +63,6 @@ class CommandsPageTest {
         List<CommandLine> commands = shownFrom(new CommandTree(terminal).line()).toList();
         Map<String, List<CommandLine>> common = commonOptions(commands);
         appendCommonOptions(commands, common, page);
-        appendAliases(page);
         commands.forEach(command -> append(command, common, page));
 
         if (Boolean.getBoolean("reference.write")) {
@@ -86,7 +84,7 @@ class CommandsPageTest {
 
     /** An option's row in the table of common options. Options are the same if their rows are. */
     private static String row(OptionSpec option) {
-        String names = Aliases.shownNames(option).stream().collect(Collectors.joining("`, `", "`", ""));
+        String names = Stream.of(option.names()).collect(Collectors.joining("`, `", "`", ""));
         String value = option.arity().max() == 0 ? "" : " " + option.paramLabel();
         String meaning =
                 String.join(" ", option.description()).replace("%%", "%") + (option.required() ? " Required." : "");
@@ -146,28 +144,6 @@ class CommandsPageTest {
         page.append("- The other common options are named below each command that takes them.\n");
     }
 
-    private static void appendAliases(StringBuilder page) {
-        page.append("""
-
-                ## Aliases
-
-                Commands also accept these earlier names, which the help does not show. The HTTP API, the libraries and piped output call a
-                service an *application*, an environment a *profile*, and an instance a *client*.
-
-                | name | alias |
-                | --- | --- |
-                """);
-        for (Aliases.Alias alias : Aliases.ALL) {
-            String before =
-                    switch (alias.kind()) {
-                        case COMMAND -> "parley ";
-                        case OPTION -> "";
-                        case FOLDER_LEVEL -> "--folders ";
-                    };
-            page.append("| `%s%s` | `%s%s` |\n".formatted(before, alias.name(), before, alias.word()));
-        }
-    }
-
     private static void append(CommandLine command, Map<String, List<CommandLine>> common, StringBuilder page) {
         CommandSpec spec = command.getCommandSpec();
         // The synopsis would lose its [OPTIONS] together with the last option.
@@ -182,7 +158,7 @@ class CommandsPageTest {
             if (users != null) {
                 spec.remove(option);
                 if (users.size() < UNIVERSAL_MIN) {
-                    named.add("`" + Aliases.nameOf(option) + "`");
+                    named.add("`" + option.longestName() + "`");
                 }
             }
         }

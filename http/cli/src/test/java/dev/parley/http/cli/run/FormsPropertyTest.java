@@ -60,7 +60,7 @@ final class FormsPropertyTest {
     @Test
     void allFormsAgreeExceptForNamedClashesAndRunAcceptsWhatHasNoProblem() throws IOException {
         var run = new ProgramConfigParser(
-                TestRun.options(List.of("app", "--client", "c", "--", "true")), Set.of(), StandardCharsets.UTF_8);
+                TestRun.options(List.of("app", "--instance", "c", "--", "true")), Set.of(), StandardCharsets.UTF_8);
         int silent = 0;
         int undeliverable = 0;
         for (int round = 0; round < ROUNDS; round++) {

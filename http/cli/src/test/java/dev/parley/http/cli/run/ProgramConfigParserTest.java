@@ -182,7 +182,7 @@ final class ProgramConfigParserTest {
     }
 
     private static ProgramConfigParser parser(String options) {
-        List<String> words = List.of(("app --client c " + options + " -- true").split(" +"));
+        List<String> words = List.of(("app --instance c " + options + " -- true").split(" +"));
         return new ProgramConfigParser(TestRun.options(words), Set.of("HOME"), StandardCharsets.ISO_8859_1);
     }
 }

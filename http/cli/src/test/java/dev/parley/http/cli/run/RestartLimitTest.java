@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real programs under {@code --max-restarting 1}, with the token of {@code parley app new}, against a node in this JVM. */
+/** Real programs under {@code --max-restarting 1}, with the token of {@code parley service new}, against a node in this JVM. */
 @Tag("slow")
 final class RestartLimitTest {
     /** Notes when it is up and down. With the value "fatal", neither it nor any later program can start. */
@@ -43,7 +43,7 @@ final class RestartLimitTest {
     @BeforeEach
     void start() throws IOException {
         node = new ProtectedNode(directory);
-        node.output("admin", "app new shop --profile test --out " + directory.resolve("instance"));
+        node.output("admin", "service new shop --env test --out " + directory.resolve("instance"));
         set("1");
     }
 
@@ -102,7 +102,7 @@ final class RestartLimitTest {
                 "PARLEY_ACCESS_FILE",
                 directory.resolve(user).toString());
         for (int i = 0; i < count; i++) {
-            String words = "shop --profile test --max-restarting 1 --splay 0s --settle 500ms --client web-" + i;
+            String words = "shop --env test --max-restarting 1 --splay 0s --settle 500ms --instance web-" + i;
             runs.add(new TestRun("127.0.0.1:" + node.server().port(), variables, SERVER, List.of(words.split(" "))));
         }
         await(() -> events().size() == count

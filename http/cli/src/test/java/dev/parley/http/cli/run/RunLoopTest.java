@@ -124,7 +124,7 @@ final class RunLoopTest {
         set("orders/_base/db/pool", "10");
         set("orders/prod/db/pool", "20");
         for (String client : List.of("web-1,zone=a", "web-2,zone=b", "web-3,zone=b")) {
-            runServer(node(), "orders", "--client", client, "--splay", "0s");
+            runServer(node(), "orders", "--instance", client, "--splay", "0s");
         }
         for (String client : List.of("web-1", "web-2", "web-3")) {
             awaitReport(client, "orders/_base/", "applied", 0);
@@ -149,7 +149,7 @@ final class RunLoopTest {
     @Test
     void aFailedStartSparesTheRolloutOfTheSameLayerThatRanWell() throws Exception {
         set("spared/prod/db/pool", "20");
-        runServer(node(), "spared", "--client", "sp,zone=a", "--splay", "0s");
+        runServer(node(), "spared", "--instance", "sp,zone=a", "--splay", "0s");
         awaitReport("sp", "spared/prod/", "applied", 0);
         String good = beginRollout("spared/prod/colour", "1");
         awaitStatus(good, "applied");
@@ -165,7 +165,7 @@ final class RunLoopTest {
     @Test
     void anInstanceWhoseEnvironmentHidesTheValueIsNoCanaryOnceTheNodesKnowThat() {
         set("preset/prod/dir", "1");
-        runServer(node(), "preset", "--client", "ps,zone=a");
+        runServer(node(), "preset", "--instance", "ps,zone=a");
         awaitReport("ps", "preset/prod/", "applied", 0);
 
         String rollout = beginRollout("preset/prod/dir", "2");
@@ -186,7 +186,7 @@ final class RunLoopTest {
                 node(),
                 "until [ -e \"$DIR/done\" ]; do sleep 0.1; done",
                 application,
-                "--client",
+                "--instance",
                 "e,zone=a",
                 "--settle",
                 "0s");
@@ -216,7 +216,7 @@ final class RunLoopTest {
         set("idle/prod/db/pool", "20");
         int port = TestPorts.free(1);
         proxy(port, 0);
-        runServer("127.0.0.1:" + port, "idle", "--client", "id");
+        runServer("127.0.0.1:" + port, "idle", "--instance", "id");
         awaitReport("id", "idle/prod/", "applied", 0);
         long revision = server.get("/v1/config-acks").revision();
 
@@ -256,7 +256,7 @@ final class RunLoopTest {
         String rollout = beginRollout("island/prod/db/pool", "30");
         int port = TestPorts.free(1);
         HttpServer proxy = proxy(port, 0);
-        runServer("127.0.0.1:" + port, "island", "--client", "i,zone=a");
+        runServer("127.0.0.1:" + port, "island", "--instance", "i,zone=a");
         awaitStatus(rollout, "applied");
 
         proxy.stop(0);
@@ -271,12 +271,12 @@ final class RunLoopTest {
     void aLateCrashIsRememberedByTheClusterWhileTheRolloutGoesOn() throws Exception {
         set("tolerant/prod/db/pool", "20");
         String rollout = beginRollout("tolerant/prod/db/pool", "30", 2);
-        TestRun run = run(node(), CRASHES_ON_DEMAND, "tolerant", "--client", "t,zone=a", "--settle", "0s");
+        TestRun run = run(node(), CRASHES_ON_DEMAND, "tolerant", "--instance", "t,zone=a", "--settle", "0s");
         awaitReport("t", "tolerant/prod/", "applied", 0);
 
         Files.createFile(directory.resolve("crash"));
         assertEquals(3, run.awaitExit());
-        runServer(node(), "tolerant", "--client", "t,zone=a");
+        runServer(node(), "tolerant", "--instance", "t,zone=a");
 
         await(() -> lines("t"), List.of("20")::equals);
         assertEquals("running", state(server.get(rollout).json()));
@@ -295,7 +295,7 @@ final class RunLoopTest {
                 "127.0.0.1:" + port,
                 CRASHES_ON_DEMAND,
                 "cut",
-                "--client",
+                "--instance",
                 "c,zone=a",
                 "--cache",
                 cache,
@@ -307,7 +307,7 @@ final class RunLoopTest {
         Files.createFile(directory.resolve("crash"));
         assertEquals(3, run.awaitExit());
         assertEquals("running", state(server.get(rollout).json()));
-        runServer(node(), "cut", "--client", "c,zone=a", "--cache", cache);
+        runServer(node(), "cut", "--instance", "c,zone=a", "--cache", cache);
 
         await(
                 () -> server.get(rollout).json().path("reason").asText(),
@@ -319,7 +319,7 @@ final class RunLoopTest {
     void aValueIsCachedOnlyWhenItsRolloutHasFinished() throws Exception {
         String cache = fillCache("staged");
         String rollout = beginRollout("staged/prod/db/pool", "30");
-        runServer(node(), "staged", "--client", "g,zone=a", "--cache", cache);
+        runServer(node(), "staged", "--instance", "g,zone=a", "--cache", cache);
         awaitReport("g", "staged/prod/", "applied", 0);
         assertEquals(List.of("30"), lines("g.serves"));
         assertTrue(lines("cache/staged@prod.json").getFirst().contains("\"db/pool\":20"));
@@ -336,7 +336,7 @@ final class RunLoopTest {
         long revision = set("stock/prod/db/pool", "30");
         int port = TestPorts.free(1);
 
-        TestRun run = runServer("127.0.0.1:" + port, "stock", "--client", "late", "--cache", cache, "--splay", "0s");
+        TestRun run = runServer("127.0.0.1:" + port, "stock", "--instance", "late", "--cache", cache, "--splay", "0s");
         await(() -> lines("late"), List.of("20")::equals);
         assertTrue(run.log.getFirst().startsWith("starting from the cache"), run.log.toString());
         proxy(port, 0);
@@ -356,7 +356,7 @@ final class RunLoopTest {
         proxy(port + 1, status);
 
         String nodes = "127.0.0.1:" + port + ",127.0.0.1:" + (port + 1);
-        TestRun run = runServer(nodes, application, "--client", "refused", "--cache", cache);
+        TestRun run = runServer(nodes, application, "--instance", "refused", "--cache", cache);
 
         String message = assertThrows(CommandFailure.class, run::awaitExit).getMessage();
         assertTrue(message.startsWith(status == 401 ? "The token is missing" : "HTTP 403"), message);
@@ -369,7 +369,7 @@ final class RunLoopTest {
         set("gone/prod/colour", "1");
         String file = directory.resolve("app.env").toString();
         String script = "echo up >>\"$DIR/starts\"; exec sleep 600";
-        String[] options = {"--client", "v", "--cache", cache, "--file", file, "--splay", "0s", "--settle", "0s"};
+        String[] options = {"--instance", "v", "--cache", cache, "--file", file, "--splay", "0s", "--settle", "0s"};
         TestRun run = run(node(), script, "gone", options);
         awaitReport("v", "gone/prod/", "applied", 0);
         await(() -> lines("starts").size(), starts -> starts == 1);
@@ -386,7 +386,7 @@ final class RunLoopTest {
         assertEquals(
                 20,
                 run(node(), "exit $DB_POOL", "gone", "--cache", cache, "--once").awaitExit());
-        runServer(node(), "gone", "--client", "v2", "--cache", cache);
+        runServer(node(), "gone", "--instance", "v2", "--cache", cache);
         awaitReport("v2", "gone/prod/", "rejected", 0);
         await(() -> lines("v2"), List.of("20")::equals);
         awaitReport("v2", "gone/prod/", "applied", set("gone/prod/db/pool", "20"));
@@ -395,7 +395,7 @@ final class RunLoopTest {
     @Test
     void anAbortedRolloutOfTheFirstValuesIsReverted() {
         String rollout = beginRollout("first/prod/db/pool", "30");
-        runServer(node(), "first", "--client", "f,zone=a", "--splay", "0s");
+        runServer(node(), "first", "--instance", "f,zone=a", "--splay", "0s");
         awaitStatus(rollout, "applied");
 
         server.post(rollout + ":abort", "");
@@ -409,8 +409,8 @@ final class RunLoopTest {
         set("patient/prod/db/pool", "20");
         int port = TestPorts.free(1);
         String nodes = "127.0.0.1:" + port;
-        TestRun patient = runServer(nodes, "patient", "--client", "w", "--wait", "1h");
-        TestRun stopped = runServer(nodes, "patient", "--client", "w2", "--wait", "1h");
+        TestRun patient = runServer(nodes, "patient", "--instance", "w", "--wait", "1h");
+        TestRun stopped = runServer(nodes, "patient", "--instance", "w2", "--wait", "1h");
         assertEquals(69, runServer(nodes, "patient", "--wait", "7s").awaitExit());
 
         stopped.close();
@@ -435,7 +435,7 @@ final class RunLoopTest {
         program.start();
         running.add(() -> program.stop(0));
         String url = "http://127.0.0.1:" + program.getAddress().getPort();
-        run(node(), "exec sleep 600", "url", "--client", "ur", "--ready", url + "/up", "--reload", url + "/load");
+        run(node(), "exec sleep 600", "url", "--instance", "ur", "--ready", url + "/up", "--reload", url + "/load");
         awaitReport("ur", "url/prod/", "applied", 0);
         awaitReport("ur", "url/prod/", "applied", set("url/prod/db/pool", "30"));
         status.set(500);
@@ -471,7 +471,7 @@ final class RunLoopTest {
                 node(),
                 script,
                 "proxy",
-                "--client",
+                "--instance",
                 "p",
                 "--file",
                 file,
@@ -501,7 +501,7 @@ final class RunLoopTest {
         set("spring/prod/db/pool", "20");
         String script = "echo \"${DB_POOL:-none}\" >>\"$DIR/starts\"; exec sleep 600";
         String reload = "echo $DB_POOL >>\"$DIR/reloads\"; [ $DB_POOL != many ] || exit 22";
-        run(node(), script, "spring", "--client", "s", "--reload", reload, "--settle", "0s");
+        run(node(), script, "spring", "--instance", "s", "--reload", reload, "--settle", "0s");
         awaitReport("s", "spring/prod/", "applied", 0);
 
         JsonNode rejected = awaitReport("s", "spring/prod/", "rejected", set("spring/prod/db/pool", "\"many\""));
@@ -517,8 +517,8 @@ final class RunLoopTest {
         set("slow/prod/a", "1");
         String sleep = "exec sleep 600";
 
-        TestRun hangs = run(node(), sleep, "slow", "--client", "h", "--check", sleep, "--ready-timeout", "100ms");
-        TestRun unready = run(node(), sleep, "slow", "--client", "u", "--ready", "false", "--ready-timeout", "100ms");
+        TestRun hangs = run(node(), sleep, "slow", "--instance", "h", "--check", sleep, "--ready-timeout", "100ms");
+        TestRun unready = run(node(), sleep, "slow", "--instance", "u", "--ready", "false", "--ready-timeout", "100ms");
 
         assertEquals(1, hangs.awaitExit());
         assertEquals(1, unready.awaitExit());
@@ -535,7 +535,7 @@ final class RunLoopTest {
                 (trap 'while kill -0 $$; do sleep 0.05; done; sleep 0.3; echo drained >>state; exit' TERM
                  echo up >state; while :; do sleep 0.05; done) &
                 wait""";
-        TestRun run = run(node(), script, "drain", "--client", "d", "--stop-timeout", "2m");
+        TestRun run = run(node(), script, "drain", "--instance", "d", "--stop-timeout", "2m");
         await(() -> lines("state"), List.of("up")::equals);
 
         run.close();
@@ -547,7 +547,7 @@ final class RunLoopTest {
     void aProgramThatIgnoresTheStopIsKilledAndNothingIsRejected() {
         set("stubborn/prod/a", "1");
         String script = "trap '' TERM; echo up >\"$DIR/state\"; exec sleep 600";
-        TestRun run = run(node(), script, "stubborn", "--client", "k", "--stop-timeout", "100ms", "--settle", "10m");
+        TestRun run = run(node(), script, "stubborn", "--instance", "k", "--stop-timeout", "100ms", "--settle", "10m");
         await(() -> lines("state"), List.of("up")::equals);
 
         run.close();
@@ -563,7 +563,7 @@ final class RunLoopTest {
         String cache = directory.resolve("cache").toString();
         assertEquals(
                 0,
-                run(node(), "exit 0", application, "--client", "job", "--cache", cache, "--once")
+                run(node(), "exit 0", application, "--instance", "job", "--cache", cache, "--once")
                         .awaitExit());
         return cache;
     }
@@ -575,7 +575,7 @@ final class RunLoopTest {
     }
 
     private TestRun run(String nodes, String script, String application, String... options) {
-        List<String> words = new ArrayList<>(List.of(application, "--profile", "prod"));
+        List<String> words = new ArrayList<>(List.of(application, "--env", "prod"));
         words.addAll(List.of(options));
         var run = new TestRun(nodes, Map.of("DIR", directory.toString()), script, words);
         running.add(run);

@@ -36,7 +36,7 @@ public final class ConfigExportCommand extends AskingCommand {
     Path directory = Path.of("");
 
     @Option(
-            names = {"--service", "--app"},
+            names = "--service",
             converter = OneLine.class,
             split = ",",
             paramLabel = "<service>",

@@ -3,7 +3,6 @@ package dev.parley.http.cli.config.files;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.config.files.FileFinder.Level;
 import dev.parley.http.cli.config.files.format.FileFormat;
-import dev.parley.http.cli.shared.terminal.Aliases;
 import dev.parley.http.cli.shared.terminal.FileFailure;
 import dev.parley.http.cli.shared.terminal.OneLine;
 import dev.parley.http.node.config.ConfigException;
@@ -29,7 +28,7 @@ import picocli.CommandLine.Spec;
 /** The options of {@code plan} and {@code apply} that say which files go into which layers. */
 final class FileOptions {
     @Option(
-            names = {"--env", "--profiles", "--profile"},
+            names = "--env",
             split = ",",
             converter = OneLine.class,
             paramLabel = "<environment>",
@@ -56,7 +55,7 @@ final class FileOptions {
     boolean pruneLayers;
 
     @Option(
-            names = {"--service", "--app"},
+            names = "--service",
             converter = OneLine.class,
             paramLabel = "<service>",
             description = "Assign files with generic names, such as .env, appsettings.json, values.yaml and"
@@ -198,10 +197,7 @@ final class FileOptions {
         if (folders.isEmpty()) {
             return List.of();
         }
-        String layout = Stream.of(folders.get().split("/", -1))
-                .map(level -> Aliases.resolve(Aliases.Kind.FOLDER_LEVEL, level))
-                .collect(Collectors.joining("/"));
-        return switch (layout) {
+        return switch (folders.get()) {
             case "service" -> List.of(Level.APPLICATION);
             case "env" -> List.of(Level.PROFILE);
             case "service/env" -> List.of(Level.APPLICATION, Level.PROFILE);

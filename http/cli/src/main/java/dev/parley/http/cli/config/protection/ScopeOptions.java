@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 /** The part of the configuration that a protection or a freeze covers: some profiles, or one prefix. */
 final class ScopeOptions {
     @Option(
-            names = {"--env", "--profile", "--profiles"},
+            names = "--env",
             converter = OneLine.class,
             split = ",",
             paramLabel = "<environment>",

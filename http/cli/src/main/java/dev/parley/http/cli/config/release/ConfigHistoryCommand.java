@@ -43,14 +43,14 @@ public final class ConfigHistoryCommand extends AskingCommand {
     Optional<String> since = Optional.empty();
 
     @Option(
-            names = {"--service", "--app"},
+            names = "--service",
             converter = OneLine.class,
             paramLabel = "<service>",
             description = "Print the changes to this service and to the shared layers that it inherits.")
     Optional<String> application = Optional.empty();
 
     @Option(
-            names = {"--env", "--profile", "--profiles"},
+            names = "--env",
             converter = OneLine.class,
             split = ",",
             paramLabel = "<environment>",

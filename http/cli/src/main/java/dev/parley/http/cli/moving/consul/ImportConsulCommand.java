@@ -54,14 +54,14 @@ public final class ImportConsulCommand extends AskingCommand {
     Optional<Path> directory = Optional.empty();
 
     @Option(
-            names = {"--env-separator", "--profile-separator"},
+            names = "--env-separator",
             paramLabel = "<text>",
             description =
                     "With --to-files, what separates a service from an environment, such as - or /. Commas and colons always do.")
     Optional<String> separator = Optional.empty();
 
     @Option(
-            names = {"--env", "--profiles"},
+            names = "--env",
             split = ",",
             paramLabel = "<environment>",
             description =

@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 /** The option that selects the profiles of an application. */
 public final class ProfileOption {
     @Option(
-            names = {"--env", "--profile", "--profiles"},
+            names = "--env",
             converter = OneLine.class,
             split = ",",
             paramLabel = "<environment>",

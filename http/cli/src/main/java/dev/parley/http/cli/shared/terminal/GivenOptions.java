@@ -42,12 +42,12 @@ public final class GivenOptions {
         return argument instanceof OptionSpec option
                         && isText
                         && given.isEmpty()
-                        && !MAY_BE_EMPTY.contains(Aliases.nameOf(option))
-                ? Optional.of(Aliases.nameOf(option) + " must not be empty; specify a value or omit the flag")
+                        && !MAY_BE_EMPTY.contains(option.longestName())
+                ? Optional.of(option.longestName() + " must not be empty; specify a value or omit the flag")
                 : Optional.empty();
     }
 
     private static String name(ArgSpec argument) {
-        return argument instanceof OptionSpec option ? Aliases.nameOf(option) : argument.paramLabel();
+        return argument instanceof OptionSpec option ? option.longestName() : argument.paramLabel();
     }
 }

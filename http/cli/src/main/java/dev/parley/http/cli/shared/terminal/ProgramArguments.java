@@ -1,7 +1,6 @@
 package dev.parley.http.cli.shared.terminal;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -24,13 +23,11 @@ public final class ProgramArguments {
     public static List<String> warnings(ParseResult command) {
         List<String> program = List.of();
         List<String> taken = new ArrayList<>();
-        List<OptionSpec> earlier = new ArrayList<>();
         for (ArgSpec argument : command.matchedArgs()) {
             if (argument instanceof OptionSpec option) {
                 if (!program.isEmpty()) {
-                    taken.add(takenName(command, option, Collections.frequency(earlier, option)));
+                    taken.add(takenName(command, option));
                 }
-                earlier.add(option);
             } else if (argument.paramLabel().equals(LABEL)) {
                 program = argument.originalStringValues();
             }
@@ -42,26 +39,13 @@ public final class ProgramArguments {
         return taken.stream().distinct().map(word -> sentence(command, word)).toList();
     }
 
-    /** @param occurrence how often the option has occurred before */
-    private static String takenName(ParseResult command, OptionSpec option, int occurrence) {
-        List<String> names = List.of(option.names());
-        boolean hasAliases = !Aliases.shownNames(option).equals(names);
-        String name = hasAliases ? typedName(command, names, occurrence) : String.join("/", names);
-        if (option.usageHelp() || (hasAliases && name.equals(Aliases.nameOf(option)))) {
+    private static String takenName(ParseResult command, OptionSpec option) {
+        String name = String.join("/", option.names());
+        if (option.usageHelp() || name.equals("--env") || name.equals("--instance")) {
             throw new ParameterException(
                     command.commandSpec().commandLine(), "the program was not run, because " + sentence(command, name));
         }
         return name;
-    }
-
-    /** picocli does not record which name was typed, but it never takes the name of an option as a value. */
-    private static String typedName(ParseResult command, List<String> names, int occurrence) {
-        return command.originalArgs().stream()
-                .map(word -> word.replaceFirst("(?s)=.*", ""))
-                .filter(names::contains)
-                .skip(occurrence)
-                .findFirst()
-                .orElse(names.getFirst());
     }
 
     private static String sentence(ParseResult command, String word) {

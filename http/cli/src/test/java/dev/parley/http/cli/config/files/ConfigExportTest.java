@@ -144,7 +144,7 @@ final class ConfigExportTest {
             run(source, "export " + directory).assertFails(ExitCode.USAGE, "is not empty");
 
             if (opensSecrets) {
-                run(target, "apply --app cart " + directory.resolve("application-test.yml"))
+                run(target, "apply --service cart " + directory.resolve("application-test.yml"))
                         .assertFails(ExitCode.USAGE, "stored as plain text");
                 run(target, "apply --to cart/prod/ " + file).assertFails(ExitCode.USAGE, "stored as plain text");
             }

@@ -122,20 +122,20 @@ final class ConfigFilesCommandTest {
             effect on applications
               orders (default, prod)  + db.pool, + log.level
             3 to add, 0 to change, 0 to delete, as of revision\s""" + before + "\n", "skipped .gitlab-ci.yml\nskipped README.md\nskipped old/\n"),
-                config("plan", files, "--profiles", "prod"));
-        failsWithoutAChange(1, "the files differ", "plan", files, "--profiles", "prod", "--exit-code");
+                config("plan", files, "--env", "prod"));
+        failsWithoutAChange(1, "the files differ", "plan", files, "--env", "prod", "--exit-code");
 
         // A release takes one revision for its proposal and one for its commit.
         String revision = (before + 2) + "\n";
-        assertEquals(revision, succeeds("apply", files, "--profiles", "prod", "--comment", "abc123 First"));
+        assertEquals(revision, succeeds("apply", files, "--env", "prod", "--comment", "abc123 First"));
         assertEquals(
                 "{\"application/_base/log/level\":\"info\",\"orders/_base/db/pool\":10,\"orders/prod/db/pool\":20}",
                 stored());
         assertTrue(succeeds("history").contains("abc123 First"));
 
-        assertEquals(revision, succeeds("apply", files, "--profiles", "prod"));
-        assertEquals("", succeeds("apply", files, "--profiles", "prod", "--stage", "50%:1m"));
-        succeeds("plan", files, "--profiles", "prod", "--exit-code");
+        assertEquals(revision, succeeds("apply", files, "--env", "prod"));
+        assertEquals("", succeeds("apply", files, "--env", "prod", "--stage", "50%:1m"));
+        succeeds("plan", files, "--env", "prod", "--exit-code");
         assertEquals(before + 2, server.revision());
     }
 
@@ -161,17 +161,17 @@ final class ConfigFilesCommandTest {
         write("a.yml", "k: 2");
         String all = directory.toString();
 
-        JsonNode applied = RandomValues.json(succeeds("apply", all, "--profiles", "prod", "--prune", "--json"));
+        JsonNode applied = RandomValues.json(succeeds("apply", all, "--env", "prod", "--prune", "--json"));
         assertEquals(
                 "[\"a/dev/\",\"a/prod/\",\"application/prod/\",\"other/\"]",
                 applied.at("/plan/unfilled").toString());
-        succeeds("plan", all, "--profiles", "prod", "--exit-code");
+        succeeds("plan", all, "--env", "prod", "--exit-code");
         failsWithoutAChange(
-                1, "a/prod/ is stored, but has no file", "plan", all, "--profiles", "prod", "--prune", "--exit-code");
+                1, "a/prod/ is stored, but has no file", "plan", all, "--env", "prod", "--prune", "--exit-code");
 
-        succeeds("apply", all, "--profiles", "prod", "--prune-layers");
+        succeeds("apply", all, "--env", "prod", "--prune-layers");
         assertEquals("{\"a/_base/k\":2,\"a/dev/k\":1,\"application/prod/k\":1,\"other/prod/k\":1}", stored());
-        succeeds("plan", all, "--profiles", "prod", "--prune", "--exit-code");
+        succeeds("plan", all, "--env", "prod", "--prune", "--exit-code");
     }
 
     @Test
@@ -196,7 +196,7 @@ final class ConfigFilesCommandTest {
         write("application.yml", "db: {pool: 1}");
         write("a.yml", "x-y: 1\nx.y: 2\npassword: plain");
         write("a-prod.env", "DB_POOL=2");
-        List<String> warnings = config("apply", directory.toString(), "--profiles", "prod")
+        List<String> warnings = config("apply", directory.toString(), "--env", "prod")
                 .err()
                 .lines()
                 .filter(line -> !line.startsWith("warning: the change "))
@@ -204,7 +204,7 @@ final class ConfigFilesCommandTest {
         assertEquals(3, warnings.size(), warnings::toString);
         assertEquals(
                 warnings,
-                config("plan", directory.toString(), "--profiles", "prod")
+                config("plan", directory.toString(), "--env", "prod")
                         .err()
                         .lines()
                         .toList());
@@ -213,7 +213,7 @@ final class ConfigFilesCommandTest {
     @Test
     void anExportThatPythonDotenvWouldMisreadGetsAWarning() throws IOException {
         succeeds("apply", write("a.yml", "share: '\\\\host'\nplain: text"));
-        Result export = config("get", "--app", "a", "--as", "env");
+        Result export = config("get", "--service", "a", "--as", "env");
         assertEquals("PLAIN='text'\nSHARE='\\\\host'\n", export.out());
         assertTrue(export.err().contains("python-dotenv") && export.err().contains(" in SHARE;"), export::err);
     }
@@ -236,7 +236,7 @@ final class ConfigFilesCommandTest {
     void aSecondFileReachesTheApplication(String base, String name, String text, String merged) throws IOException {
         write("a.yml", base);
         write(name, text);
-        succeeds("apply", directory.toString(), "--profiles", "prod");
+        succeeds("apply", directory.toString(), "--env", "prod");
         assertEquals(merged, server.get("/v1/config-apps/a?profiles=prod").body());
     }
 
@@ -244,8 +244,8 @@ final class ConfigFilesCommandTest {
     void theFilesOfAProfileAloneDoNotDeleteTheBaseLayer() throws IOException {
         server.put("/v1/config/a/_base/k", "1");
 
-        succeeds("apply", write("a-prod.yml", "k: 2"), "--profiles", "prod", "--prune-layers");
-        succeeds("apply", directory.toString(), "--profiles", "prod", "--prune-layers");
+        succeeds("apply", write("a-prod.yml", "k: 2"), "--env", "prod", "--prune-layers");
+        succeeds("apply", directory.toString(), "--env", "prod", "--prune-layers");
 
         assertEquals("{\"a/_base/k\":1,\"a/prod/k\":2}", stored());
     }
@@ -298,11 +298,11 @@ final class ConfigFilesCommandTest {
 
     @Test
     void aPlanNamesUntriedTargetsOnlyForARollout() throws IOException {
-        succeeds("apply", write("a-prod.yml", "x: 1"), "--profiles", "prod");
+        succeeds("apply", write("a-prod.yml", "x: 1"), "--env", "prod");
         String file = write("a-prod.yml", "x: 2");
 
-        assertFalse(succeeds("plan", file, "--profiles", "prod").contains("untried"));
-        String staged = succeeds("plan", file, "--profiles", "prod", "--stage", "1:5m");
+        assertFalse(succeeds("plan", file, "--env", "prod").contains("untried"));
+        String staged = succeeds("plan", file, "--env", "prod", "--stage", "1:5m");
         assertTrue(staged.contains("no instance can try the change: a/prod\n"), staged);
     }
 
@@ -348,7 +348,7 @@ final class ConfigFilesCommandTest {
         write("a-prod.properties", "other=1");
 
         for (String command : List.of("plan", "apply")) {
-            failsWithoutAChange(1, "\n  a-prod.yml: db/pool: ", command, directory.toString(), "--profiles", "prod");
+            failsWithoutAChange(1, "\n  a-prod.yml: db/pool: ", command, directory.toString(), "--env", "prod");
         }
     }
 
@@ -369,7 +369,7 @@ final class ConfigFilesCommandTest {
 
     @Test
     void aSchemaFileIsAppliedInOneReleaseWithTheValuesThatItRequires() throws IOException {
-        String[] apply = {"apply", directory.toString(), "--profiles", "dev,prod"};
+        String[] apply = {"apply", directory.toString(), "--env", "dev,prod"};
         write("a.schema.json", "{\"required\":[\"url\"]}");
         write("a-dev.yml", "url: d");
         write("a-prod.yml", "pool: 1");
@@ -424,7 +424,7 @@ final class ConfigFilesCommandTest {
         failsWithoutAChange(64, "--to takes exactly one file", "apply", all, "--to", "x/");
         failsWithoutAChange(64, "--prune cannot be combined with --to /", "apply", file, "--to", "/", "--prune");
         failsWithoutAChange(64, "--prune cannot be combined with --to /", "apply", file, "--to", "", "--prune");
-        failsWithoutAChange(64, "an environment must be", "apply", file, "--profiles", "a/b");
+        failsWithoutAChange(64, "an environment must be", "apply", file, "--env", "a/b");
         failsWithoutAChange(64, "require --stage", "apply", file, "--silent", "1");
         failsWithoutAChange(64, "--stage must have the form", "apply", file, "--stage", "5%");
         failsWithoutAChange(64, "c.env: the path", "apply", write("c.env", "K".repeat(1_024) + "=1"));

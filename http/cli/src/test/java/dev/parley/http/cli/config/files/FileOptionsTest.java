@@ -72,18 +72,18 @@ final class FileOptionsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        a.yml sub/b.yml .env a.env.bak           | ./ ./a.yml ./a.env.bak               | a/_base/               | .env a.env.bak sub/
-        a.json a.Live.json b.env.Live            | ./ --profiles Live                   | a/Live/ a/_base/ b/Live/ | ''
-        base/a.yml dev/a.yml eu/a-eu.yml .git/x  | ./ --folders profile                 | a/_base/ a/dev/ a/eu/  | .git/
-        a.yml dev/a.yml eu/a.yml                 | ./ --folders profile --profiles eu   | a/_base/ a/eu/         | dev/
-        a/application.yml b/eu.yml b/Chart.yaml  | ./ --folders app --profiles eu       | a/_base/ b/eu/         | b/Chart.yaml
-        a/values.yaml a/eu/values.yaml           | ./ --folders app/profile             | a/_base/ a/eu/         | ''
-        eu/a/.env eu/b.yml eu/a/x/a.yml          | ./ --folders profile/app             | a/eu/ b/eu/            | eu/a/x/
-        .env .env.eu .env.eu.local package.json  | ./ --app a --profiles eu             | a/_base/ a/eu/         | .env.eu.local package.json
-        .env.production                          | ./.env.production --to a/prod        | a/prod/                | ''
-        a/a.json a/config.yml b/b.yml            | ./ --folders app --exclude *.json --exclude b/ | a/_base/ | a/a.json b/
-        a.conf                                   | ./a.conf --format toml --to a/prod   | a/prod/                | ''
-        a.schema.json                            | ./a.schema.json --to texts           | texts/                 | ''
+        a.yml sub/b.yml .env a.env.bak           | ./ ./a.yml ./a.env.bak             | a/_base/               | .env a.env.bak sub/
+        a.json a.Live.json b.env.Live            | ./ --env Live                      | a/Live/ a/_base/ b/Live/ | ''
+        base/a.yml dev/a.yml eu/a-eu.yml .git/x  | ./ --folders env                   | a/_base/ a/dev/ a/eu/  | .git/
+        a.yml dev/a.yml eu/a.yml                 | ./ --folders env --env eu          | a/_base/ a/eu/         | dev/
+        a/application.yml b/eu.yml b/Chart.yaml  | ./ --folders service --env eu      | a/_base/ b/eu/         | b/Chart.yaml
+        a/values.yaml a/eu/values.yaml           | ./ --folders service/env           | a/_base/ a/eu/         | ''
+        eu/a/.env eu/b.yml eu/a/x/a.yml          | ./ --folders env/service           | a/eu/ b/eu/            | eu/a/x/
+        .env .env.eu .env.eu.local package.json  | ./ --service a --env eu            | a/_base/ a/eu/         | .env.eu.local package.json
+        .env.production                          | ./.env.production --to a/prod      | a/prod/                | ''
+        a/a.json a/config.yml b/b.yml            | ./ --folders service --exclude *.json --exclude b/ | a/_base/ | a/a.json b/
+        a.conf                                   | ./a.conf --format toml --to a/prod | a/prod/                | ''
+        a.schema.json                            | ./a.schema.json --to texts         | texts/                 | ''
         """)
     void usualLayoutsLoad(String files, String line, String layers, String skipped) throws IOException {
         create(files);
@@ -97,19 +97,19 @@ final class FileOptionsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        dev/a.yml eu/a.yml        | ./dev ./eu                              | eu/a.yml would both fill a/_base/
-        dev/a.yml eu/a.json       | ./dev ./eu                              | --folders env
-        a-eu.yml a.eu.json        | ./ --profiles eu                        | would both fill a/eu/
-        .env application.yml      | ./ --app a                              | would both fill a/_base/
-        eu/a-dev.yml              | ./ --folders profile --profiles eu,dev  | the directory is for the environment eu
-        eu/a.yml                  | ./eu --folders profile                  | has no subdirectory to read
-        eu/a.yml                  | ./ --folders team                       | --folders must be
-        .env.eu                   | ./.env.eu --app a                       | add its environment to --env
-        a-eu.schema.json          | ./ --profiles eu                        | a schema applies to all environments
-        a.yml                     | - --to a                                | name the format of a pipe
-        a.yml                     | - --format env                          | add --service or --to
-        a.yml                     | - --format env --app a --profile eu     | to fill one environment from a pipe
-        a.yml                     | - --format xml --to a                   | --format must be
+        dev/a.yml eu/a.yml        | ./dev ./eu                          | eu/a.yml would both fill a/_base/
+        dev/a.yml eu/a.json       | ./dev ./eu                          | --folders env
+        a-eu.yml a.eu.json        | ./ --env eu                         | would both fill a/eu/
+        .env application.yml      | ./ --service a                      | would both fill a/_base/
+        eu/a-dev.yml              | ./ --folders env --env eu,dev       | the directory is for the environment eu
+        eu/a.yml                  | ./eu --folders env                  | has no subdirectory to read
+        eu/a.yml                  | ./ --folders team                   | --folders must be
+        .env.eu                   | ./.env.eu --service a               | add its environment to --env
+        a-eu.schema.json          | ./ --env eu                         | a schema applies to all environments
+        a.yml                     | - --to a                            | name the format of a pipe
+        a.yml                     | - --format env                      | add --service or --to
+        a.yml                     | - --format env --service a --env eu | to fill one environment from a pipe
+        a.yml                     | - --format xml --to a               | --format must be
         """)
     void anAmbiguousLayoutIsRefused(String files, String line, String cause) throws IOException {
         create(files);
@@ -119,11 +119,11 @@ final class FileOptionsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        a.json a.Live.json | ./                 | if Live is an environment of a
-        a.Live.json        | ./ --profiles live | if Live is an environment of a
-        .env .env.live     | ./ --app a         | .env.live is not read
-        appsettings.json   | ./                 | another service, add --service
-        eu/a.yml           | ./eu --profiles eu | a.yml applies to every environment
+        a.json a.Live.json | ./             | if Live is an environment of a
+        a.Live.json        | ./ --env live  | if Live is an environment of a
+        .env .env.live     | ./ --service a | .env.live is not read
+        appsettings.json   | ./             | another service, add --service
+        eu/a.yml           | ./eu --env eu  | a.yml applies to every environment
         """)
     void aLikelyMistakeGetsAWarning(String files, String line, String warning) throws IOException {
         create(files);
@@ -136,7 +136,7 @@ final class FileOptionsTest {
     @Test
     void aPipeIsReadInTheNamedFormat() {
         assertEquals("a/eu/{K=\"piped\"}", entries("- --format dotenv --to a/eu"));
-        assertEquals("a/_base/{K=\"piped\"}", entries("- --format properties --app a"));
+        assertEquals("a/_base/{K=\"piped\"}", entries("- --format properties --service a"));
     }
 
     @Test
@@ -172,7 +172,7 @@ final class FileOptionsTest {
         write(".env.prod", prod == null ? "" : prod.replace(';', '\n'));
         write(".env.dev", dev == null ? "" : dev);
 
-        read("./ --app web --profiles prod,dev --expand");
+        read("./ --service web --env prod,dev --expand");
 
         assertEquals(
                 Stream.ofNullable(warned).toList(),
@@ -187,7 +187,7 @@ final class FileOptionsTest {
         create("a.schema.json");
         write("b/values.schema.json", "{\"$schema\": \"http://json-schema.org/schema#\", \"type\": \"object\"}");
 
-        FileSet found = read("./ --folders app");
+        FileSet found = read("./ --folders service");
 
         assertEquals(Set.of("a", "b"), found.schemas().keySet());
         assertEquals("{\"type\":\"object\"}", found.schemas().get("b").schema().toString());
@@ -218,7 +218,7 @@ final class FileOptionsTest {
         write("lib/two", "y=2");
         write("lib/debug.yml", "x: 5");
 
-        assertEquals("a/_base/{x=1, y=\"2\", z=3} a/dev/{x=5} a/eu/{z=4}", entries("./ --profiles eu"));
+        assertEquals("a/_base/{x=1, y=\"2\", z=3} a/dev/{x=5} a/eu/{z=4}", entries("./ --env eu"));
         assertEquals(List.of(), warnings);
     }
 

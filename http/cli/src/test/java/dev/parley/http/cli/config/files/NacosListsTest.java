@@ -19,7 +19,7 @@ final class NacosListsTest {
         Path group = Files.createDirectory(export.resolve("DEFAULT_GROUP"));
         Files.writeString(group.resolve("flow-rules-prod.json"), "// Sentinel\r\n" + rules + " // the limit", UTF_16);
         Files.writeString(group.resolve("shop.json"), "{\"pool\":1}");
-        String apply = "config apply --profiles prod " + group;
+        String apply = "config apply --env prod " + group;
         try (TestServer server = TestServer.start()) {
             server.node().useNewestFormat();
             new CommandRun(server.port(), apply, new byte[0]).assertFails(ExitCode.USAGE, "give the value a name");

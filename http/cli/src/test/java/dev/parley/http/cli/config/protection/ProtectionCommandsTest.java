@@ -72,7 +72,7 @@ final class ProtectionCommandsTest {
         assertEquals("", notes("stranger", "config set oders/test/pool 1"));
 
         notes("dev", "config set biling/test/pool 1");
-        assertFalse(notes("dev", "app rename biling billing --review").contains("did you mean"));
+        assertFalse(notes("dev", "service rename biling billing --review").contains("did you mean"));
     }
 
     @Test
@@ -90,7 +90,7 @@ final class ProtectionCommandsTest {
 
     @Test
     void aRefusalNamesTheNarrowestPermission() throws IOException {
-        node.run("dev", "config unfreeze --profile prod").assertFails(ExitCode.FAILED, "\"write incident@prod *\"");
+        node.run("dev", "config unfreeze --env prod").assertFails(ExitCode.FAILED, "\"write incident@prod *\"");
         node.addLimitedUser("sam", "read config *", "write incident@staging *");
         node.run("sam", "config freeze --prefix orders/").assertFails(ExitCode.FAILED, "\"write incident orders/*\"");
         node.run("dev", "config schema set mail/ {}").assertFails(ExitCode.FAILED, "\"write schema mail/*\"");
@@ -98,7 +98,7 @@ final class ProtectionCommandsTest {
     }
 
     private String canaryValues() {
-        return node.output("dev", "config get --app orders --profile prod --client web-1,zone=a");
+        return node.output("dev", "config get --service orders --env prod --instance web-1,zone=a");
     }
 
     @ParameterizedTest
@@ -108,7 +108,7 @@ final class ProtectionCommandsTest {
         delete orders/prod/pool                              | {}
         delete --prefix orders/                              | {}
         rollback orders/ 2                                   | {"pool":10}
-        apply FILE --profiles prod                           | {"pool":40}
+        apply FILE --env prod                           | {"pool":40}
         rollout start orders/prod/pool 50 --stage zone=a:1h  | {"pool":50}
         """)
     void aChangeNeedsAnApprovalOrAnEmergency(String words, String expected) throws IOException {
@@ -117,7 +117,7 @@ final class ProtectionCommandsTest {
         node.run("dev", command).assertFails(ExitCode.FAILED, "repeat the command with --review");
         node.run("dev", command + " --emergency outage").assertFails(ExitCode.FAILED, "manage config");
 
-        node.output("admin", "config protect --profile prod --staged");
+        node.output("admin", "config protect --env prod --staged");
         String id = node.output("dev", command + " --review --stage zone=a:1h");
         assertEquals("{\"pool\":20}", canaryValues());
         String rollout =
@@ -228,18 +228,18 @@ final class ProtectionCommandsTest {
         String frozenTwice = node.output("dev", "config set orders/eu/a 1 --stage zone=a:1h");
         node.output("dev", "config rollout pause " + node.output("dev", "config set orders/us/a 1 --stage zone=a:1h"));
         node.output("admin", "config freeze --prefix orders/");
-        node.output("admin", "config freeze --profile eu");
+        node.output("admin", "config freeze --env eu");
 
         String advice = "roll-out %1$s is still paused; to resume it: parley config rollout continue %1$s\n";
         assertEquals(advice.formatted(frozen), notes("admin", "config unfreeze --prefix orders/"));
-        assertContains(advice.formatted(frozenTwice), notes("admin", "config unfreeze --profile eu"));
+        assertContains(advice.formatted(frozenTwice), notes("admin", "config unfreeze --env eu"));
     }
 
     @Test
     void unfreezeShowsTheReasonOfAPauseThatHasNoCause() throws IOException {
         String rollouts = "{\"items\":[{\"id\":\"7\",\"state\":\"paused\",\"reason\":\"no client has read it\"}]}";
         try (var older = new CannedNode(Map.of("/v1/config-freezes", "{}", "/v1/config-rollouts", rollouts))) {
-            CommandRun unfreeze = older.run("config unfreeze --profile prod");
+            CommandRun unfreeze = older.run("config unfreeze --env prod");
             unfreeze.output();
             assertEquals("roll-out 7 is still paused: no client has read it\n", unfreeze.errors());
         }
@@ -247,8 +247,8 @@ final class ProtectionCommandsTest {
 
     @Test
     void aRefusalAdvisesOnEverythingThatTheChangeLacks() throws IOException {
-        node.output("admin", "config protect --profile prod --staged --min-duration 2h");
-        node.output("admin", "config freeze --profile prod");
+        node.output("admin", "config protect --env prod --staged --min-duration 2h");
+        node.output("admin", "config freeze --env prod");
 
         CommandRun refused = node.run("dev", "config set orders/prod/pool 30");
         refused.assertFails(ExitCode.FAILED, "must wait for the end of the freeze");
@@ -269,7 +269,7 @@ final class ProtectionCommandsTest {
                 "undo 4"
             })
     void aReviewGetsTheDefaultStagesAndNamesItsUntriedTargets(String words) {
-        node.output("admin", "config protect --profile prod --staged --stage 1:1h --stage 50%:2h");
+        node.output("admin", "config protect --env prod --staged --stage 1:1h --stage 50%:2h");
         assertContains("; default stages 1:1h 50%:2h", node.output("dev", "config protections"));
         String untried = "no instance can try the change: orders/prod; the approval accepts them\n";
 
@@ -289,7 +289,7 @@ final class ProtectionCommandsTest {
 
     @Test
     void aPauseForUntriedTargetsAdvisesTheCommandThatEndsIt() {
-        node.output("admin", "config protect --profile prod --approvers leads --except dev --staged --min-duration 1s");
+        node.output("admin", "config protect --env prod --approvers leads --except dev --staged --min-duration 1s");
         CommandRun start = node.run("dev", "config set orders/prod/pool 30 --stage 1:1s");
         String id = start.output().strip();
         String command = "config rollout continue " + id + " --untried orders/prod";
@@ -317,7 +317,7 @@ final class ProtectionCommandsTest {
 
     @Test
     void anUntriedTargetCanBeAcceptedAtTheStart() {
-        node.output("admin", "config protect --profile prod --approvers leads --except lead --staged --stage 1:1h");
+        node.output("admin", "config protect --env prod --approvers leads --except lead --staged --stage 1:1h");
 
         CommandRun start = node.run("lead", "config rollout start orders/prod/pool 30 --untried orders");
         String id = start.output().strip();
@@ -342,7 +342,7 @@ final class ProtectionCommandsTest {
 
     @Test
     void theSecretsOfALayerAreResealedInOneReview() {
-        node.output("admin", "config protect --profile prod --staged --stage 1:1h");
+        node.output("admin", "config protect --env prod --staged --stage 1:1h");
         var replica = node.server().node().replica();
         String oldKey = "1".repeat(64);
         try (TestServer before = TestServer.start(replica, SealingKeys.parse(List.of(oldKey)));
@@ -375,11 +375,9 @@ final class ProtectionCommandsTest {
         node.run("admin", "config rollout start a 1").assertFails(ExitCode.USAGE, "at least one stage");
         node.run("admin", "config rollout start a 1 --review").assertFails(ExitCode.USAGE, "at least one stage");
         node.run("admin", "config set a 1 --review --untried a").assertFails(ExitCode.USAGE, "the approval accepts");
-        node.run("admin", "config protect --profile prod --stage 1:1h")
-                .assertFails(ExitCode.USAGE, "requires --staged");
+        node.run("admin", "config protect --env prod --stage 1:1h").assertFails(ExitCode.USAGE, "requires --staged");
         node.run("admin", "config secrets --review").assertFails(ExitCode.USAGE, "require --reseal");
-        assertContains(
-                "no service has the environment prd", node.output("admin", "config protect --profile prd --json"));
+        assertContains("no service has the environment prd", node.output("admin", "config protect --env prd --json"));
         assertContains(
                 "--env prod covers those too", node.output("admin", "config freeze --prefix orders/prod/ --json"));
     }
@@ -391,7 +389,7 @@ final class ProtectionCommandsTest {
         node.output("admin", "config set orders/_schema {\"x-profiles\":[\"prod,asia\"]} --emergency setup");
         assertEquals(List.of("asia", "eu"), unprotectedProfiles());
 
-        node.output("admin", "config protect --profile eu,asia");
+        node.output("admin", "config protect --env eu,asia");
         assertEquals(List.of(), unprotectedProfiles());
     }
 

@@ -55,7 +55,7 @@ final class GoingBackCommandsTest {
     @ParameterizedTest
     @ValueSource(strings = {"", " --review", " --stage zone=b:1h", " --json"})
     void everyFormOfARollbackAbortsTheRolloutsWithinItsRange(String options) throws IOException {
-        admin("config unprotect --profile prod");
+        admin("config unprotect --env prod");
         String good = admin("config set shop/live/pool 20");
         admin("config set shop/live/pool 30");
         String within = admin("config set shop/live/pool 5000 --stage zone=a:1h");
@@ -63,8 +63,8 @@ final class GoingBackCommandsTest {
         String unrelated = admin("config set mail/live/port 1 --stage zone=a:1h");
         Files.writeString(directory.resolve("shop-live.yml"), "host: a");
         Files.writeString(directory.resolve("shop-test.yml"), "host: a");
-        String across = admin("config apply --profiles live,test --stage zone=a:1h "
-                + directory.resolve("shop-live.yml") + " " + directory.resolve("shop-test.yml"));
+        String across = admin("config apply --env live,test --stage zone=a:1h " + directory.resolve("shop-live.yml")
+                + " " + directory.resolve("shop-test.yml"));
 
         String plan = admin("config rollback shop/live/ " + good + " --plan");
         assertTrue(plan.contains("* abort roll-out " + within + " of shop/live/pool"), plan);
@@ -86,7 +86,7 @@ final class GoingBackCommandsTest {
         for (String user : List.of("dev", "writer")) {
             String rollout = admin("config set shop/live/pool 5000 --stage zone=a:1h");
             assertNotes(user, "config rollback shop/ " + good, "aborted roll-out " + rollout);
-            assertEquals("20", admin("config get shop/live/pool --client a,zone=a"));
+            assertEquals("20", admin("config get shop/live/pool --instance a,zone=a"));
         }
     }
 
@@ -142,7 +142,7 @@ final class GoingBackCommandsTest {
                 "config undo SECRET",
                 "config delete shop/live/password",
                 "config delete --prefix shop/",
-                "app delete shop"
+                "service delete shop"
             })
     void everyCommandAsksAtATerminalBeforeItEmptiesALayerAndTellsAScriptWhatItDeleted(String command) {
         String line = command.replace("SECRET", admin("config set shop/live/password --secret"));
@@ -158,7 +158,7 @@ final class GoingBackCommandsTest {
         admin("config set shop/live/pool 20");
         Path files = Files.createDirectory(directory.resolve("files"));
         Files.writeString(files.resolve("shop-test.yml"), "pool: 1");
-        String apply = "config apply --prune-layers --profiles live,test " + files;
+        String apply = "config apply --prune-layers --env live,test " + files;
 
         node.runAtTerminal("dev", apply, "\n").assertFails(ExitCode.FAILED, "canceled");
         assertNotes("dev", apply, "deletes every entry of shop/live/");
@@ -174,12 +174,12 @@ final class GoingBackCommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"app delete shop", "app rename shop store"})
+    @ValueSource(strings = {"service delete shop", "service rename shop store"})
     void anUndoNamesWhatItCannotBringBack(String removal) {
         admin("config set shop/live/pool 20");
         admin("config schema set shop/live/pool {}");
         admin("config protect --prefix shop/live/ --except admin");
-        admin("app new shop --profile live --out " + directory.resolve("instance"));
+        admin("service new shop --env live --out " + directory.resolve("instance"));
         String undo = "config undo " + admin(removal);
 
         String forDeveloper = node.run("dev", undo + " --plan --json").output();
@@ -199,7 +199,7 @@ final class GoingBackCommandsTest {
     @Test
     void anUndoAfterACompactionSaysThatItCannotTellWhatIsMissing() throws IOException {
         admin("config set shop/live/pool 20");
-        String removal = admin("app delete shop");
+        String removal = admin("service delete shop");
         admin("kv compact " + admin("config set mail/live/port 1"));
 
         assertNotes("admin", "config undo " + removal, "only the entries of shop are restored");
@@ -212,10 +212,10 @@ final class GoingBackCommandsTest {
         admin("config set mail/live/password --secret");
         node.addLimitedUser("spy", "read secret mine/*");
 
-        node.run("dev", "app rename mail post --review").assertFails(ExitCode.FAILED, "read secret mail/live/*");
-        node.run("dev", "app rename shop mine --review").assertFails(ExitCode.FAILED, "read secret shop/prod/*");
+        node.run("dev", "service rename mail post --review").assertFails(ExitCode.FAILED, "read secret mail/live/*");
+        node.run("dev", "service rename shop mine --review").assertFails(ExitCode.FAILED, "read secret shop/prod/*");
         CommandRun approval =
-                node.run("lead", "config review approve " + node.output("dev", "app rename shop store --review"));
+                node.run("lead", "config review approve " + node.output("dev", "service rename shop store --review"));
         approval.output();
         assertFalse(approval.errors().contains("deletes"), approval::errors);
         assertEquals("hunter2", admin("config get store/prod/password --secret"));
@@ -226,18 +226,18 @@ final class GoingBackCommandsTest {
         admin("config set shop/_base/password --secret --emergency test");
         node.addLimitedUser("tester", "read secret@staging mine/*");
 
-        node.run("dev", "app rename shop mine --review").assertFails(ExitCode.FAILED, "read secret shop/_base/*");
-        node.output("dev", "app rename shop store --review");
+        node.run("dev", "service rename shop mine --review").assertFails(ExitCode.FAILED, "read secret shop/_base/*");
+        node.output("dev", "service rename shop store --review");
     }
 
     @Test
     void aRollbackSaysThatTheSchemaOfADeletedServiceStaysGone() {
-        admin("config unprotect --profile prod");
+        admin("config unprotect --env prod");
         String withoutSchema = admin("config set shop/live/pool 20");
         admin("config set shop/_base/port 1");
         admin("config schema set shop/live/pool {}");
         String complete = admin("config set shop/_schema {}");
-        admin("app delete shop");
+        admin("service delete shop");
 
         assertNotes(
                 "admin",

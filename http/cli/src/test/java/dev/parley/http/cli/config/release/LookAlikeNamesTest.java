@@ -120,7 +120,7 @@ final class LookAlikeNamesTest {
                             Path files = Files.createDirectory(directory.resolve(application));
                             Files.writeString(files.resolve(application + "-live.json"), expected.toString());
                             Files.writeString(files.resolve(application + "-live.properties"), "keys." + key + "=new");
-                            yield "config apply " + files + " --profiles live";
+                            yield "config apply " + files + " --env live";
                         }
                     };
             expected.set("keys." + key, JSON.valueToTree(way == Way.APPLY ? "new" : 7));
@@ -162,7 +162,7 @@ final class LookAlikeNamesTest {
         put("pay/live/tz/GMT+1", 1);
         node.run("dev", "config set pay/live/tz/GMT-1 2").assertFails(ExitCode.OK, "as separate settings");
 
-        admin("config apply --profiles live " + Files.writeString(directory.resolve("pay-live.env"), "TZ_GMT_1=x"));
+        admin("config apply --env live " + Files.writeString(directory.resolve("pay-live.env"), "TZ_GMT_1=x"));
 
         assertEquals(JSON.readTree("{\"TZ_GMT_1\":\"x\",\"tz.GMT+1\":1,\"tz.GMT-1\":2}"), valuesOf("pay"));
     }
@@ -182,13 +182,13 @@ final class LookAlikeNamesTest {
         Path files = Files.createDirectory(directory.resolve("files"));
         Files.writeString(files.resolve("pay-live.yml"), "m: {a-b: 1, aB: 4}");
         Files.writeString(files.resolve("pay-live.properties"), "m.aB=5");
-        admin("config apply --profiles live " + files);
+        admin("config apply --env live " + files);
         assertEquals(JSON.readTree("{\"m.a-b\":1,\"m.aB\":5}"), valuesOf("pay"));
     }
 
     @Test
     void aStrongerLayerDoesNotOverrideAnotherKeyInAPropertiesFile() throws IOException {
-        admin("config unprotect --profile prod");
+        admin("config unprotect --env prod");
         for (String key : List.of("shop-1-12", "aB3x", "address-line-1")) {
             put("pay/_base/" + key, 1);
         }
@@ -197,7 +197,7 @@ final class LookAlikeNamesTest {
         }
         assertEquals(
                 List.of("Ab3X=2", "aB3x=1", "address-line-1=2", "addressLine1=2", "shop-1-12=1", "shop-11-2=2"),
-                admin("config get --app pay --profile live --as properties")
+                admin("config get --service pay --env live --as properties")
                         .lines()
                         .toList());
     }

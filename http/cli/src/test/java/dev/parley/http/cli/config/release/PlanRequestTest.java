@@ -112,7 +112,7 @@ final class PlanRequestTest {
         assertTrue(removal.at("/entries/5/from_omitted").asBoolean());
         assertTrue(removal.toString().length() < 5 << 20);
 
-        String undo = "{'undo':{'revision':" + admin("app delete shop") + "}}";
+        String undo = "{'undo':{'revision':" + admin("service delete shop") + "}}";
         assertTrue(plan("dev", undo, 413).path("detail").asText().startsWith("Undoing revision"));
     }
 
@@ -174,7 +174,7 @@ final class PlanRequestTest {
         node.run("writer", "config set shop/live/a 1").assertFails(ExitCode.FAILED, "--stage 1:30m");
         node.run("dev", "config set shop/live/a 1 --review").assertFails(ExitCode.FAILED, "--stage 1:30m");
 
-        admin("config protect --profile live --approvals 0 --staged --stage 2:5m --stage 50%:1m");
+        admin("config protect --env live --approvals 0 --staged --stage 2:5m --stage 50%:1m");
         String stages = "--stage 2:30m --stage 50%:1m";
         admin("config set shop/test/a 1 --emergency test");
         node.run("dev", "config promote shop --from test --to live --all").assertFails(ExitCode.FAILED, stages);
@@ -229,7 +229,7 @@ final class PlanRequestTest {
         BooleanSupplier hasRefused =
                 () -> node.server().get("/metrics", header).body().contains("\"403\"");
 
-        node.output("pipeline", "config apply --profiles live " + files);
+        node.output("pipeline", "config apply --env live " + files);
 
         assertFalse(hasRefused.getAsBoolean());
         node.run("pipeline", "config get shop/_schema").assertFails(ExitCode.FAILED, "403");

@@ -52,7 +52,7 @@ final class ReleaseCommandsTest {
 
     @Test
     void aPromotionShowsInheritedValuesAndKeepsTheShapeOfTheTarget() {
-        admin("config unprotect --profile prod");
+        admin("config unprotect --env prod");
         for (String entry : List.of(
                 "_base/timeout 30",
                 "test/timeout 15",
@@ -102,12 +102,12 @@ final class ReleaseCommandsTest {
 
     @Test
     void aPlanAnnouncesTheReviewAndTheStagesThatAProtectionRequires() throws IOException {
-        admin("config protect --profile prod --staged");
+        admin("config protect --env prod --staged");
         admin("config set orders/test/pool 5");
         String promote = "config promote orders --from test --to prod pool";
         assertNotes(
                 "dev",
-                "config plan --profiles prod " + Files.writeString(directory.resolve("orders-prod.yml"), "pool: 1"),
+                "config plan --env prod " + Files.writeString(directory.resolve("orders-prod.yml"), "pool: 1"),
                 "--review");
         assertNotes("dev", promote + " --plan", "--review");
         assertTrue(node.output("dev", promote + " --plan").contains("no instance can try the change: orders/prod"));
@@ -115,7 +115,7 @@ final class ReleaseCommandsTest {
 
         node.output("lead", "config review approve " + node.output("dev", promote + " --review --stage zone=a:1h"));
 
-        assertEquals("5", admin("config get orders/prod/pool --client a,zone=a"));
+        assertEquals("5", admin("config get orders/prod/pool --instance a,zone=a"));
         assertEquals("20", admin("config get orders/prod/pool"));
     }
 
@@ -164,7 +164,7 @@ final class ReleaseCommandsTest {
 
     @Test
     void mistypedNamesArePointedOut() throws IOException {
-        admin("config unprotect --profile prod");
+        admin("config unprotect --env prod");
         admin("config set shop/_base/n 1");
         admin("config set shop/live/db/pool 1");
 
@@ -175,7 +175,7 @@ final class ReleaseCommandsTest {
         assertRefused("dev", "config delete shop/live/db.pool --review", "shop/live/db/pool defines");
         node.runAtTerminal("dev", "config set shop/live/db.pool 2", "")
                 .assertFails(ExitCode.OK, "also applies to shop/live/db/pool");
-        assertNotes("dev", "config history --app shop --profile liev", "no changes below shop/liev/");
+        assertNotes("dev", "config history --service shop --env liev", "no changes below shop/liev/");
         assertRefused("dev", "config rollback shop/liev/ 1h", "check its spelling");
         node.runAtTerminal("dev", "config set shpo/live/n 1", "")
                 .assertFails(ExitCode.OK, "shpo (live): n (not set) -> 1");
@@ -210,15 +210,15 @@ final class ReleaseCommandsTest {
 
         assertEquals(
                 107,
-                admin("config history --app shop --since 1970-01-01T00:00Z")
+                admin("config history --service shop --since 1970-01-01T00:00Z")
                         .lines()
                         .count());
         assertEquals(
                 106,
-                admin("config history --app shop --profile live --limit 500")
+                admin("config history --service shop --env live --limit 500")
                         .lines()
                         .count());
-        assertEquals(100, admin("config history --app shop").lines().count());
+        assertEquals(100, admin("config history --service shop").lines().count());
         assertRefused("admin", "config rollback shop/ 1969-01-01", "does not go back");
         node.run("admin", "config rollback shop/ 9999-01-01").assertFails(ExitCode.USAGE, "in the future");
     }
@@ -261,11 +261,11 @@ final class ReleaseCommandsTest {
         node.addLimitedUser("tester", "read config@test *", "write config@test *");
         admin("config set orders/live/password --secret");
         String revision = admin("config set orders/test/password --secret");
-        admin("config get --app orders --profile test --client web-1");
-        admin("config get --app orders --profile live --client web-2");
+        admin("config get --service orders --env test --instance web-1");
+        admin("config get --service orders --env live --instance web-2");
 
         for (String command :
-                List.of("secrets", "watch --from 1 --count 1", "instances orders", "history --app orders")) {
+                List.of("secrets", "watch --from 1 --count 1", "instances orders", "history --service orders")) {
             String output = node.output("tester", "config " + command);
             assertTrue(output.contains("test") && output.lines().count() == 1, output);
         }

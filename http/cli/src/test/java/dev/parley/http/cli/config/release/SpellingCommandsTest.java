@@ -37,7 +37,7 @@ final class SpellingCommandsTest {
     @BeforeEach
     void start() throws IOException {
         node = new ProtectedNode(directory);
-        admin("config unprotect --profile prod");
+        admin("config unprotect --env prod");
     }
 
     @AfterEach
@@ -116,7 +116,7 @@ final class SpellingCommandsTest {
         admin("config set shop/live/DB_POOL 50");
 
         assertNotes("dev", "config " + command + " shop/live/db/pool 5", "also applies to shop/live/DB_POOL");
-        assertEquals("DB_POOL='5'", admin("config get --app shop --profile live --as env --client a"));
+        assertEquals("DB_POOL='5'", admin("config get --service shop --env live --as env --instance a"));
     }
 
     @Test
@@ -270,7 +270,7 @@ final class SpellingCommandsTest {
         admin("config set shop/test/DB_KEY --secret");
 
         admin(PROMOTE + "db.key DB_KEY");
-        admin("app rename shop store");
+        admin("service rename shop store");
 
         assertEquals(admin("config get store/live/DB_KEY"), admin("config get store/live/db/key"));
     }
