@@ -302,18 +302,12 @@ func TestRevertedRolloutOfTheFirstValuesArrives(t *testing.T) {
 	awaitPool(t, binding, 0)
 }
 
-func TestOldNodeIsFollowedWithoutRollouts(t *testing.T) {
+func TestValuesOfANodeThatIgnoresVerdictsAreRefused(t *testing.T) {
 	t.Parallel()
-	var stable atomic.Int32
-	binding, _ := bind(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		pool := stable.Load()
-		if r.Header.Get("Parley-Client") != "" {
-			pool = 99
-		}
-		w.Header().Set("ETag", fmt.Sprint(pool))
-		fmt.Fprintf(w, `{"db.pool":%d}`, pool)
-	}), orders())
-	equal(t, binding.Get().DB.Pool, 0)
-	stable.Store(30)
-	awaitPool(t, binding, 30)
+	client, _ := connectWith(t, Settings{Endpoints: []string{serve(t, func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("ETag", "v1")
+		fmt.Fprint(w, `{"db.pool":99}`)
+	})}})
+	_, err := Bind(ctx, client, orders())
+	is(t, err, errNodeTooOld)
 }

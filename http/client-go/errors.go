@@ -28,6 +28,9 @@ var (
 
 var errNotParley = errors.New("the response does not come from a Parley node")
 
+var errNodeTooOld = errors.New(
+	"the response lacks the header Parley-Stable; check the endpoint, and that the node runs version 1.5 or newer")
+
 // problemErrors maps the types in the manual's table of errors to the errors of this package.
 var problemErrors = map[string]error{
 	"no-such-key":         ErrNotFound,

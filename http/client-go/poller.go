@@ -10,17 +10,13 @@ import (
 	"time"
 )
 
-// legacyRecheck is how often a client of a cluster with nodes of version 1.0 checks for an upgrade.
-const legacyRecheck = 5 * time.Minute
-
 // A poller sends the request of an instance, which reads an application and reports on the previous response.
 type poller struct {
-	cluster  *cluster
-	path     string
-	query    url.Values
-	layers   []string // their prefixes, weakest first
-	session  string
-	legacyAt time.Time // when a node last ignored a verdict
+	cluster *cluster
+	path    string
+	query   url.Values
+	layers  []string // their prefixes, weakest first
+	session string
 }
 
 func newPoller(c *cluster, application string, profiles []string) *poller {
@@ -52,23 +48,17 @@ func (p *poller) poll(ctx context.Context, node int32, r report, hold time.Durat
 	if hold > 0 {
 		req.header.Set("Prefer", fmt.Sprintf("wait=%.0f", hold.Seconds()))
 	}
-	// A node of 1.0 ignores verdicts. The client sends it no name, and so gets only stable values.
-	anonymous := time.Since(p.legacyAt) < legacyRecheck
-	if anonymous {
-		r = report{etag: r.etag}
-	} else {
-		req.header.Set("Parley-Client", p.cluster.settings.Instance)
-		req.header.Set("Parley-Session", p.session)
-	}
+	req.header.Set("Parley-Client", p.cluster.settings.Instance)
+	req.header.Set("Parley-Session", p.session)
 	r.addTo(req.header)
 	res, err := p.cluster.sendTo(ctx, node, req)
 	if err != nil {
 		return nil, err
 	}
 	stable := res.header.Get("Parley-Stable")
-	if stable == "" && !anonymous {
-		p.legacyAt = time.Now()
-		return p.poll(ctx, node, r, 0)
+	if stable == "" { // The values may be those of a roll-out that ignores this instance's verdict.
+		p.cluster.leave(node)
+		return nil, errorf("%s: %w", p.cluster.nodes[node], errNodeTooOld)
 	}
 	v := &version{etag: res.header.Get("ETag"), stable: stable != "false", missing: res.header.Get("Parley-Missing")}
 	if res.status == http.StatusNotModified && r.etag != "" {
@@ -76,7 +66,6 @@ func (p *poller) poll(ctx context.Context, node int32, r report, hold time.Durat
 	}
 	values, malformed := parseValues(res.body)
 	if malformed != nil || v.etag == "" {
-		p.legacyAt = time.Time{}
 		p.cluster.leave(node)
 		return nil, errorf("%s: %w", p.cluster.nodes[node], errNotParley)
 	}
@@ -94,10 +83,8 @@ func (p *poller) readRanks(ctx context.Context, node int32, polled *response) (m
 	req := newRequest(http.MethodGet, p.path)
 	req.query = url.Values{"as": {"explain"}, "profiles": p.query["profiles"]}
 	req.query.Set("revision", polled.header.Get("Parley-Revision"))
-	if polled.header.Get("Parley-Stable") != "" {
-		req.header.Set("Parley-Client", p.cluster.settings.Instance)
-		req.header.Set("Parley-Snapshot", polled.header.Get("ETag"))
-	}
+	req.header.Set("Parley-Client", p.cluster.settings.Instance)
+	req.header.Set("Parley-Snapshot", polled.header.Get("ETag"))
 	res, err := p.cluster.sendTo(ctx, node, req)
 	if err != nil {
 		return nil, err

@@ -35,7 +35,7 @@ type Watcher struct {
 
 	mu     sync.Mutex
 	next   int64     // the first revision that has not been delivered, or 0 until the first bookmark
-	log    string    // the log that the revisions belong to; nodes up to version 1.2 do not name it
+	log    string    // the log that the revisions belong to; empty until a node has named it
 	stream *exchange // nil between connections
 	lines  *bufio.Scanner
 }

@@ -173,7 +173,7 @@ async function pollThroughOutages(cluster, path, hold, signal) {
 async function poll(cluster, path, hold, signal) {
   const request = { method: "GET", path: `${path}&wait=${hold}ms`, headers: { Accept: "application/json" } };
   const reply = await cluster.send({ ...request, hold, quiet: Math.min(hold, WATCH_QUIET), signal });
-  // Nodes up to version 1.2 do not name their log.
+  // A node that has just started may not know its log yet.
   return { ...reply.json("events", "next"), log: reply.headers["parley-log"] ?? "" };
 }
 

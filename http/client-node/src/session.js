@@ -15,8 +15,8 @@ const RETRY_DELAY = 1000;
 const REPORT_TIMEOUT = 9000;
 /** How long closing waits for a `leaving` that no roll-out depends on. */
 const FAREWELL_TIMEOUT = 500;
-/** How long to read anonymously from a cluster of version 1.0 before checking whether it has been upgraded. */
-const LEGACY_PERIOD = 600_000;
+const NODE_TOO_OLD =
+  "the response lacks the header Parley-Stable; check the endpoint, and that the node runs version 1.5 or newer";
 
 /** @import { Poll, Version } from "./instance.js" */
 
@@ -32,7 +32,6 @@ class Session {
   #id = randomUUID();
   #parent = parentId();
   #missing = "";
-  #anonymousUntil = 0;
   #cluster;
   #application;
   #profiles;
@@ -102,11 +101,10 @@ class Session {
   async #exchange(poll, timeout, signal) {
     // After a failure the poll does not wait, so that the recovery shows at once.
     const hold = poll.waits && !this.failure ? this.#cluster.longPoll : 0;
-    const isAnonymous = performance.now() < this.#anonymousUntil;
-    const headers = this.#headers(poll, hold, isAnonymous);
+    const headers = this.#headers(poll, hold);
     // A health check is no longer fresh after a failover.
     const expires = poll.verdict === "healthy" && !poll.version?.isStable;
-    const retryHeaders = expires ? this.#headers({ ...poll, verdict: "trying" }, 0, isAnonymous) : headers;
+    const retryHeaders = expires ? this.#headers({ ...poll, verdict: "trying" }, 0) : headers;
     const reply = await this.#cluster.send({
       method: "GET",
       path: this.#path,
@@ -118,11 +116,8 @@ class Session {
     });
     const etag = reply.headers.etag ?? reply.unreadable();
     const stable = reply.headers["parley-stable"];
-    if (stable === undefined && !isAnonymous) {
-      // Version 1.0 ignores verdicts, and may have sent a roll-out's values. A client without a name gets none.
-      this.#anonymousUntil = performance.now() + LEGACY_PERIOD;
-      return this.#exchange(poll, timeout, signal);
-    }
+    // The values may be those of a roll-out that ignores this instance's verdict.
+    if (stable === undefined) throw new ParleyError("bad-response", NODE_TOO_OLD);
     // A proxy may drop If-None-Match.
     if (reply.status === 304 || poll.verdict === "leaving" || etag === poll.version?.etag) {
       this.instance.unchanged(poll, etag);
@@ -151,26 +146,23 @@ class Session {
    */
   async #readRanks(polled, etag, signal) {
     const path = this.#query(`as=explain&revision=${polled.integer("parley-revision")}`);
-    const isNamed = "parley-stable" in polled.headers;
-    const headers = isNamed ? { "Parley-Client": this.#cluster.settings.identity, "Parley-Snapshot": etag } : undefined;
+    const headers = { "Parley-Client": this.#cluster.settings.identity, "Parley-Snapshot": etag };
     const reply = await this.#cluster.send({ method: "GET", path, headers, signal });
     return rankNames(reply.json("values").values, this.#application, this.#profiles);
   }
 
-  /** @type {(poll: Poll, hold: number, isAnonymous: boolean) => Record<string, string>} */
-  #headers({ verdict, version, running, reason, isOrderly }, hold, isAnonymous) {
+  /** @type {(poll: Poll, hold: number) => Record<string, string>} */
+  #headers({ verdict, version, running, reason, isOrderly }, hold) {
     return {
       ...(version && { "If-None-Match": version.etag }),
       ...(hold > 0 && { Prefer: `wait=${hold / 1000}` }),
-      ...(!isAnonymous && {
-        "Parley-Client": this.#cluster.settings.identity,
-        "Parley-Session": this.#id,
-        "Parley-Verdict": verdict,
-        ...(this.#parent && { "Parley-Parent": this.#parent }),
-        ...(isOrderly && { "Parley-Ending": "orderly" }),
-        ...(running && { "Parley-Running": running.etag }),
-        ...(reason && { "Parley-Reason": encodeURIComponent(reason) }),
-      }),
+      "Parley-Client": this.#cluster.settings.identity,
+      "Parley-Session": this.#id,
+      "Parley-Verdict": verdict,
+      ...(this.#parent && { "Parley-Parent": this.#parent }),
+      ...(isOrderly && { "Parley-Ending": "orderly" }),
+      ...(running && { "Parley-Running": running.etag }),
+      ...(reason && { "Parley-Reason": encodeURIComponent(reason) }),
     };
   }
 
@@ -194,7 +186,7 @@ class Session {
     this.instance.leave(isOrderly);
     const poll = this.instance.last();
     if (!poll) return;
-    const headers = this.#headers(poll, 0, false);
+    const headers = this.#headers(poll, 0);
     sendAtExit(this.#cluster, { method: "GET", path: this.#path, headers }, timeout);
   }
 

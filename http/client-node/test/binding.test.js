@@ -206,15 +206,9 @@ describe("a binding", { concurrency: true }, () => {
     await eventually(() => seen.length === 3);
   });
 
-  it("takes only stable values from a node of version 1.0", async (t) => {
-    const node = await fakeNode(t, ({ headers }) => {
-      const pool = headers["parley-client"] ? 5000 : 20;
-      return { headers: { etag: `"${pool}"` }, body: { pool } };
-    });
-    const { seen } = await bind(t, node);
-    await sleep(1000);
-    assert.deepEqual(seen, [20]);
-    assert.ok(node.requests.length < 10, "a node that never waits must not cause a busy loop");
+  it("takes no values from a node that ignores verdicts", async (t) => {
+    const node = await fakeNode(t, () => ({ headers: { etag: '"1"' }, body: { pool: 5000 } }));
+    await assert.rejects(bind(t, node), { code: "bad-response", message: /version 1\.5 or newer/ });
   });
 
   it("is aborted by its signal, at the start and later", async (t) => {

@@ -224,16 +224,10 @@ def test_reverted_first_values_disappear_and_each_warning_comes_once(node, clien
     eventually(lambda: not binding.value)
 
 
-def test_follows_a_node_of_version_1_0_anonymously(node, client):
-    def respond(request):
-        status, headers, values = node.poll(request)
-        named = request.headers["Parley-Client"] or request.headers["Parley-Verdict"]
-        return status, {"ETag": headers["ETag"]}, {"db.pool": "canary"} if named else values
-
-    node.respond, seen = respond, []
-    client.bind("orders", on_change=lambda values: seen.append(values["db.pool"]))
-    node.publish({"db.pool": 30})
-    eventually(lambda: seen == [20, 30])
+def test_takes_no_values_from_a_node_that_ignores_verdicts(node, client):
+    node.script((200, {"ETag": '"1"'}, {"db.pool": 5000}))
+    with pytest.raises(parley.ParleyError, match=r"version 1\.5 or newer"):
+        client.bind("orders")
 
 
 def test_does_not_spin_behind_a_proxy_that_drops_headers(node, client):

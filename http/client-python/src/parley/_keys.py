@@ -48,7 +48,7 @@ class Watch:
         self._closed = False
         self._next = start or 0
         self._log: str | None = None
-        """The log that the revisions belong to. It is empty with nodes up to version 1.2, which do not name it."""
+        """The log of the revisions. It is None before the first poll, and empty until a node has named it."""
         if start is None:
             self._poll("&wait=0s", 0)
 

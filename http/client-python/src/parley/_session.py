@@ -23,7 +23,9 @@ _CHECK_GRACE = 5.0
 # Prevents a busy loop behind a proxy that answers a long poll at once.
 _POLL_SPACING = 0.5
 _RETRY_DELAY = 1.0
-_UPGRADE_CHECK_INTERVAL = 600.0
+_NODE_TOO_OLD = (
+    "the response lacks the header Parley-Stable; check the endpoint, and that the node runs version 1.5 or newer"
+)
 
 
 @dataclass(frozen=True)
@@ -66,7 +68,6 @@ class Session:
         self._id, self._parent, self._on_response = uuid.uuid4().hex, parent, on_response
         self.family = parent or self._id
         """What the processes that this one forks name as their parent."""
-        self._anonymous_until = 0.0
         self._denied = False
 
     def run(self, first_timeout: float) -> None:
@@ -74,13 +75,7 @@ class Session:
         while poll := self._await_next():
             began = time.monotonic()
             try:
-                named = began >= self._anonymous_until
-                reply = self._send(poll, named, timeout)
-                if named and "Parley-Stable" not in reply.headers:
-                    # Version 1.0 expects separate reports from a named client, and gives others the stable values.
-                    self._anonymous_until = time.monotonic() + _UPGRADE_CHECK_INTERVAL
-                    continue
-                self._succeeded(poll, reply)
+                self._succeeded(poll, self._send(poll, timeout))
                 pause = _POLL_SPACING - (time.monotonic() - began) if poll.waits else 0
             except CancelledError:
                 continue
@@ -123,12 +118,7 @@ class Session:
                 self.instance.expire_check()
                 self.changed.notify_all()
 
-    def _send(self, poll: Poll, named: bool, timeout: float) -> Reply:
-        def headers(sent: Poll) -> dict[str, str]:
-            if named:
-                return self._headers(sent)
-            return {"If-None-Match": sent.headers()["If-None-Match"], "Parley-Client": ""}
-
+    def _send(self, poll: Poll, timeout: float) -> Reply:
         def cancelled() -> bool:
             with self.changed:
                 return self.closed or (poll.waits and self.instance.is_outdated(poll))
@@ -139,15 +129,18 @@ class Session:
         return self._cluster.send(
             "GET",
             self._target,
-            {**headers(poll), "Prefer": f"wait={hold}" if hold else ""},
+            {**self._headers(poll), "Prefer": f"wait={hold}" if hold else ""},
             timeout=timeout,
             hold=hold,
-            retry_headers=headers(poll.for_retry()),
+            retry_headers=self._headers(poll.for_retry()),
             cancelled=cancelled,
         )
 
     def _succeeded(self, poll: Poll, reply: Reply) -> None:
         etag, stable = reply.headers.get("ETag", ""), reply.headers.get("Parley-Stable")
+        if stable is None:
+            # The values may be those of a roll-out that ignores this instance's verdict.
+            raise ParleyError(_NODE_TOO_OLD)
         version = None
         if reply.status != 304:
             values = reply.json()
@@ -173,8 +166,7 @@ class Session:
     def _read_ranks(self, polled: Reply) -> dict[str, int]:
         """Asks for the layers of exactly the values that a poll has delivered."""
         target = self._source.query(f"as=explain&revision={polled.headers['Parley-Revision']}")
-        is_named = "Parley-Stable" in polled.headers
-        headers = {"Parley-Snapshot": polled.headers["ETag"]} if is_named else {"Parley-Client": ""}
+        headers = {"Parley-Snapshot": polled.headers["ETag"]}
         explanation = self._cluster.send("GET", target, headers, cancelled=lambda: self.closed).json()
         try:
             return rank_names(explanation, self._application, self._source.profiles)

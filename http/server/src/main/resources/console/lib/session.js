@@ -120,6 +120,3 @@ setInterval(() => !own() && localStorage.getItem(CURRENT) && channel.postMessage
 addEventListener('storage', ({ key }) => (key === CURRENT || key === null) && synchronize());
 // A page must not be able to stay open for a user who has left, even if it has unsaved input.
 addEventListener('beforeunload', (event) => isLeaving && event.stopImmediatePropagation(), { capture: true });
-
-// A tab that was signed in by version 1.0 has a token, but no id of a sign-in.
-if (stored().token && !stored().signIn) session.begin(stored());

@@ -54,7 +54,7 @@ async function tokenOf(user, password) {
 
 /** What anybody may know before signing in. @returns { issuers, required }, or {} if the node does not say */
 export function signInOptions() {
-  // During an upgrade, an older node answers with 401, for which lib/api.js would wait for the sign-in dialog.
+  // This bypasses lib/api.js, which would wait for the sign-in dialog if a proxy answered with 401.
   return fetch(addressOf('/v1/access/sign-in'), { cache: 'no-store', signal: AbortSignal.timeout(10_000) }).then((answer) => answer.json()).catch(() => ({}));
 }
 

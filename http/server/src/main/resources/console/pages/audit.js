@@ -73,8 +73,7 @@ export function open({ root, params, signal, go }) {
 
 /** Says what the list lacks of one node's log. */
 function gapsOf({ node, problem, damaged }) {
-  const reason = problem?.type === 'no-such-route' ? 'The node runs an older version of Parley.' : problem?.message;
-  return [problem && h('p.notice.bad', `Entries of node ${node} are missing from this list. ${reason}`),
+  return [problem && h('p.notice.bad', `Entries of node ${node} are missing from this list. ${problem.message}`),
     damaged > 0 && h('p.notice.bad', h('span', `The audit log of node ${node} has ${count(damaged, 'damaged line')}, which this list omits. Check the log with `, h('code', 'parley audit verify'), '.'))];
 }
 

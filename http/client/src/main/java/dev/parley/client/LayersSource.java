@@ -1,6 +1,7 @@
 package dev.parley.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.client.ParleyException.Outcome;
 import dev.parley.client.bind.DottedNames;
 import dev.parley.client.bind.FlatLayers;
 import dev.parley.client.bind.OverriddenValues;
@@ -69,13 +70,12 @@ final class LayersSource implements BindingSource {
             poll = poll.with("Parley-Uses", ClientRequest.encode(uses));
         }
         NodeReply response = nodes.send(poll, request.hold(), request.hold().plus(timeout), request::forRetry);
-        PollReply<BoundState> reply = PollReply.of(response.headers());
+        PollReply<BoundState> reply = PollReply.<BoundState>of(response.headers())
+                .orElseThrow(() -> new ParleyException(Outcome.NOT_APPLIED, PollReply.NODE_TOO_OLD));
         if (response.status() == 304 || request.ignoresValues()) {
             return reply;
         }
-        ClientRequest sameValues = ClientRequest.get(target);
-        return reply.with(state(
-                response, reply.isLegacy() ? sameValues : sameValues.with("Parley-Snapshot", reply.etag()), timeout));
+        return reply.with(state(response, ClientRequest.get(target).with("Parley-Snapshot", reply.etag()), timeout));
     }
 
     @Override

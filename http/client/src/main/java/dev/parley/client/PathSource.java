@@ -105,7 +105,7 @@ final class PathSource implements BindingSource {
                     .path("rollouts")
                     .forEach(id -> rollouts.add(id.asLong()));
         } catch (ParleyException failure) {
-            // Older nodes lack the route, and a proxy may not pass it on. The binding then reports only once.
+            // A proxy may not pass this route on. The binding then reports only once.
             if (failure.isUnavailable()
                     || Thread.currentThread().isInterrupted()
                     || failure.type().equals("compacted")) {

@@ -21,7 +21,7 @@ import java.util.function.BooleanSupplier;
  *                    "term": &lt;token&gt;, "state": "running", "previous": "failed", "next": &lt;epoch seconds&gt;}
  * </pre>
  *
- * <p>The fields of the second line tell the nodes whether the job is healthy. Version 1.2 neither reads nor writes them.
+ * <p>The fields of the second line tell the nodes whether the job is healthy. Records from version 1.2 lack them.
  *
  * <p>A run belongs to the instance that raises {@code start} to the run's time with a compare-and-swap. The number never decreases, so no
  * clock can make a run happen twice. The time comes from a node, so that a client's wrong clock cannot use up future runs either. Not

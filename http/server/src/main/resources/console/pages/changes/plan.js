@@ -20,7 +20,6 @@ async function send(intent, headers) {
     });
     return await answer.text();
   } catch (problem) {
-    if (['no-such-route', 'unknown-field'].includes(problem.type)) problem.message = 'The node that responded runs an older version, which cannot plan changes of this kind. Try again when it has been upgraded.';
     problem.outcome = ''; // a plan changes nothing, even if its response is lost
     throw problem;
   }

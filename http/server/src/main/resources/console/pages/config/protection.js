@@ -7,7 +7,7 @@ import { poll } from '../../lib/refresh.js';
 
 const LACKS = { 'needs-review': 'a review', 'needs-rollout': 'a roll-out', frozen: 'the end of a freeze' };
 
-/** Everything that a refused change lacks, as [{ type, path }]. An older node reports only the first obstacle, as the problem itself. */
+/** Everything that a refused change lacks, as [{ type, path }]. Without a list of obstacles, the problem itself is the only one. */
 export const obstaclesOf = ({ type, more }) => (LACKS[type] ? more.obstacles ?? [{ type, path: more.path }] : []);
 
 export const scopeText = ({ profile, prefix }) => (profile ? `The environment ${profile}` : prefix ? `The prefix ${prefix}` : 'The whole configuration');

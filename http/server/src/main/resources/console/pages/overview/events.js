@@ -48,7 +48,7 @@ export function eventList(params, signal, go) {
   };
 }
 
-/** Normalizing restores the punctuation that the node replaced for chats. A node of an older release sends no text. */
-function entry({ at, category, name, text = name }) {
+/** Normalizing restores the punctuation that the node replaced for chats. */
+function entry({ at, category, name, text }) {
   return h('li', h('time', { datetime: at, title: moment(at) }, clock(at)), h('span', badge(category, BAD.test(name) ? 'bad' : '')), h('p', { title: name }, text.normalize('NFKC')));
 }

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import dev.parley.fixture.Chromium;
 import dev.parley.http.cli.fixture.ProtectedNode;
@@ -124,7 +123,6 @@ final class ConsolePlanBrowserTest {
         aDraftOfSeveralValuesChangesAllSpellings();
         anEditLeavesSimilarKeysAlone();
         aChangeOfTypeIsShownBeforeItIsPublished();
-        aNodeWithoutPlansIsExplained();
     }
 
     private void selectingAllKeepsTheOverridesOfProduction() {
@@ -255,18 +253,6 @@ final class ConsolePlanBrowserTest {
         page.locator("td[data-row='" + name + "'][data-name=prod]").dblclick();
         page.getByLabel("Value of " + name + " in prod").fill(value);
         page.keyboard().press("Enter");
-    }
-
-    private void aNodeWithoutPlansIsExplained() {
-        page.route(
-                Pattern.compile("/v1/config-plans"),
-                route -> route.fulfill(new Route.FulfillOptions()
-                        .setStatus(404)
-                        .setBody("{\"type\":\"urn:parley:problem:no-such-route\"}")));
-        visit("services?service=orders&tab=history");
-        click("Undo revision " + console.lastRevision());
-        assertThat(dialog()).containsText("runs an older version, which cannot plan changes");
-        assertThat(Chromium.button(page, "Publish")).isDisabled();
     }
 
     private void previewRollback() {

@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * The application and profiles that a binding asks for. Nobody declares these names, so only the layers of a response show that one is
- * mistyped or has been deleted. Unlike the header {@code Parley-Missing}, the layers also come from older nodes and from the cache.
+ * mistyped or has been deleted. Unlike the header {@code Parley-Missing}, the layers also come from the cache.
  */
 public record RequestedLayers(String application, List<String> profiles) {
     public boolean hasApplication(BoundState state) {

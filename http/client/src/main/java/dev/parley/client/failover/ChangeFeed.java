@@ -22,7 +22,7 @@ public final class ChangeFeed implements AutoCloseable {
     private final String target;
     private long delivered;
 
-    /** The log that the revisions belong to. Nodes up to version 1.2 do not name it. */
+    /** The log that the revisions belong to. Empty until a node has named it. */
     private Optional<String> log = Optional.empty();
 
     /** The number of streams in a row that ended without an event. */

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The place belongs to a lease. With {@code Prefer: respond-async}, a node responds to a queued request with 202 and that lease. From
  * then on the waiter renews the lease and asks again in rounds of a few seconds, which any node can serve and no proxy finds too long.
- * An older node ignores the preference and holds the first request, whose idempotency key lets a retry take over the place.
  */
 public final class LockWaiter {
     /** The longest wait that a node accepts in one request. */
@@ -157,7 +156,7 @@ public final class LockWaiter {
                             timeouts.attempt().plus(wait),
                             timeouts.holding(wait).total()));
         } catch (RequestFailure failure) {
-            // An older node does not confirm the place, but holds the request. A wrong address fails at once.
+            // A node that fails late may have queued the request. A wrong address fails at once.
             hasQueued |= failure.reason() == RequestFailure.Reason.UNAVAILABLE
                     && (failure.isInDoubt() || failure.is("stopping"))
                     && System.nanoTime() - sent > SilenceDetector.SUSPECT_AFTER.toNanos();

@@ -10,7 +10,7 @@ public final class ConfigVersion {
         /** By a node that takes the verdict from the next poll. */
         POLL,
 
-        /** By a node of 1.0 or by a watch, both of which expect separate reports. */
+        /** By a watch, which needs separate reports. */
         LEGACY,
 
         /** By an anonymous read, in place of legacy values that still contain a roll-out which this client has rejected. */

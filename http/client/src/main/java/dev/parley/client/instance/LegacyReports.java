@@ -20,9 +20,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Translates verdicts into the requests of 1.0, which every node takes: a trial for each roll-out, and an ack for each layer.
+ * Translates verdicts into separate requests: a trial for each roll-out, and an ack for each layer.
  *
- * <p>A version needs this if it came from a node of 1.0 or from a watch. A stable version also gets its acks from here if the node lacks
+ * <p>A version needs this if it came from a watch. A stable version also gets its acks from here if the node lacks
  * something to derive them from: the verdicts of the client's other bindings, or the cached layers that a failed start is compared with.
  */
 final class LegacyReports {
@@ -70,7 +70,7 @@ final class LegacyReports {
             Set<Long> blamed = new HashSet<>(version.rollouts);
             ConfigVersion running = earlierRunning(poll);
             if (running != null) {
-                blamed.removeIf(rollout -> mayContain(running, rollout));
+                blamed.removeAll(running.rollouts);
             }
             blamed.forEach(rollout -> reject(rollout, poll.reason()));
         }
@@ -103,7 +103,7 @@ final class LegacyReports {
         return Optional.of(new Poll(Verdict.TRYING, known, null, "", poll.overrides(), poll.waits() && known != null));
     }
 
-    /** A node of 1.0 does not end a poll when it needs a confirmation, but expects one in every interval. */
+    /** A watch does not end when the node needs a confirmation, so one is sent in every interval. */
     Duration limit(Duration hold) {
         return trials.values().stream().allMatch(trial -> trial.isOver)
                 ? hold
@@ -118,20 +118,9 @@ final class LegacyReports {
     boolean announce(Poll sent, PollReply<?> reply) {
         mustReadAgain = false;
         trials.keySet().retainAll(reply.rollouts());
-        ConfigVersion version = sent.version();
-        ConfigVersion running = earlierRunning(sent);
         for (long rollout : reply.rollouts()) {
             Trial trial = trials.computeIfAbsent(rollout, absent -> new Trial());
-            // The node has ignored the rejection of a version that an upgraded node delivered.
-            boolean isBlamed = sent.verdict() == Verdict.REJECTED
-                    && version != null
-                    && version.origin == Origin.POLL
-                    && mayContain(version, rollout)
-                    && (running == null || !mayContain(running, rollout));
-            if (isBlamed) {
-                reject(rollout, sent.reason());
-            }
-            if (isBlamed || !trial.isAnnounced) {
+            if (!trial.isAnnounced) {
                 send(rollout, trial, sent);
             }
         }
@@ -147,13 +136,6 @@ final class LegacyReports {
     /** The version that the program keeps after an early failure, and whose roll-outs are therefore spared. */
     private static @Nullable ConfigVersion earlierRunning(Poll poll) {
         return poll.running() == poll.version() ? null : poll.running();
-    }
-
-    /** An upgraded node does not name the roll-outs, but the id of a roll-out is the revision at which it began. */
-    private static boolean mayContain(ConfigVersion version, long rollout) {
-        return version.origin == Origin.POLL
-                ? !version.isStable && rollout <= version.revision
-                : version.rollouts.contains(rollout);
     }
 
     private void reject(long rollout, String reason) {

@@ -3,35 +3,27 @@ package dev.parley.client.instance;
 import java.net.http.HttpHeaders;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The response to a {@link PollRequest}.
  *
- * @param isLegacy whether the verdict was ignored, and separate reports are expected
+ * @param isLegacy whether the values come from a watch, which takes no verdict and needs separate reports
  * @param rollouts those whose values a legacy response contains
  * @param config empty if the values have not changed, or were not asked for
  */
 public record PollReply<T>(String etag, boolean isLegacy, boolean isStable, Set<Long> rollouts, Optional<T> config) {
+    public static final String NODE_TOO_OLD =
+            "the response lacks the header Parley-Stable; check the endpoint, and that the node runs version 1.5 or newer";
+
     public static <T> PollReply<T> legacy(String etag, Set<Long> rollouts) {
         return new PollReply<>(etag, true, rollouts.isEmpty(), rollouts, Optional.empty());
     }
 
-    public static <T> PollReply<T> of(HttpHeaders headers) {
+    /** Empty if the response does not show that a node has taken the verdict. Its values must not be used then. */
+    public static <T> Optional<PollReply<T>> of(HttpHeaders headers) {
         String etag = headers.firstValue("ETag").orElse("");
-        Optional<String> stable = headers.firstValue("Parley-Stable");
-        if (stable.isPresent()) {
-            return new PollReply<>(etag, false, stable.get().equals("true"), Set.of(), Optional.empty());
-        }
-        return legacy(
-                etag,
-                headers.allValues("Parley-Rollouts").stream()
-                        .flatMap(line -> Stream.of(line.split(",")))
-                        .map(String::strip)
-                        .filter(id -> id.matches("[0-9]{1,18}"))
-                        .map(Long::valueOf)
-                        .collect(Collectors.toSet()));
+        return headers.firstValue("Parley-Stable")
+                .map(stable -> new PollReply<>(etag, false, stable.equals("true"), Set.of(), Optional.empty()));
     }
 
     public PollReply<T> with(T values) {

@@ -64,7 +64,6 @@ public final class PollRequest {
         return poll.withEnding(new ClientRequest("GET", target, headers, new byte[0], ClientRequest.Effect.READ));
     }
 
-    /** A node of 1.2 ignores the names. It sees an instance that is still trying, and lists it as behind with the reason. */
     private void addRestart(RestartNeed restart, Map<String, String> headers) {
         boolean isHealthy = poll.verdict() == Verdict.HEALTHY;
         if (isHealthy) {

@@ -91,7 +91,7 @@ class InstanceSessionTest {
                 .with(new Config(revision, Map.of("app/", "v" + revision)));
     }
 
-    private static PollReply<Config> upgraded(long revision, boolean isStable) {
+    private static PollReply<Config> polled(long revision, boolean isStable) {
         var config = new Config(revision, Map.of("app/", "v" + revision));
         return new PollReply<>("new" + revision, false, isStable, Set.of(), Optional.of(config));
     }
@@ -142,50 +142,19 @@ class InstanceSessionTest {
     }
 
     @Test
-    void aCanaryGoesOnWhenItsNodeIsUpgraded() throws InterruptedException {
-        current = legacy(7, 7L);
-        start("[]");
-        ConfigVersion first = runWell();
-        expect("healthy #7", "applied ack");
-        current = upgraded(7, false);
-        session.checked(first, false);
-
-        ConfigVersion second = runWell();
-        expect("healthy new7 running new7");
-        session.rejected(second, "failed");
-
-        expect("rejected new7 running new7");
-    }
-
-    @Test
-    void aRejectionThatAnOldNodeIgnoresIsRepeatedForTheRolloutsOfItsVersion() throws InterruptedException {
-        current = upgraded(7, false);
-        start("[]");
-        ConfigVersion version = runWell();
-        expect("healthy new7 running new7");
-        current = legacy(9, 7L, 9L);
-
-        session.rejected(version, "failed");
-
-        expect("rejected new7 running new7", "rejected #7");
-        assertEquals(Origin.SUBSTITUTE, offered().origin());
-        assertFalse(requests.contains("rejected #9"));
-    }
-
-    @Test
     void anUndeliveredRejectionIsSentByTheNextProcess() throws InterruptedException {
-        current = upgraded(5, true);
+        current = polled(5, true);
         start("[]");
         runWell();
         expect("healthy new5 running new5");
-        current = upgraded(7, false);
+        current = polled(7, false);
         ConfigVersion bad = offered();
         isDown = true;
         session.rejected(bad, "failed");
         assertFalse(session.close(Duration.ofMillis(50)));
 
         String stored = session.undelivered().toString();
-        current = upgraded(8, true);
+        current = polled(8, true);
         requests.clear();
         isDown = false;
         start(stored);
@@ -197,7 +166,7 @@ class InstanceSessionTest {
 
     @Test
     void aRejectionThatVersion1StoredIsSentToo() throws InterruptedException {
-        current = upgraded(8, true);
+        current = polled(8, true);
 
         start("{\"7\":\"exit code 3\"}");
 

@@ -12,7 +12,6 @@ import dev.parley.client.ClientSettings;
 import dev.parley.client.ConfigBinding;
 import dev.parley.client.ParleyClient;
 import dev.parley.coordination.secret.SealingKeys;
-import dev.parley.http.TestPorts;
 import dev.parley.http.api.settings.HttpConfig;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
@@ -42,29 +41,20 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.AfterParameterizedClassInvocation;
-import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Application bindings and the cache of the Java client against a real node. Each test has an application and a client name of its own. */
-@ParameterizedClass
-@ValueSource(ints = {JavaAppClientTest.LEVEL_OF_1_0, EntryCodec.FORMAT_LEVEL})
 @Tag("slow")
 class JavaAppClientTest {
-    /** At this format level, a node ignores verdicts in polls. */
-    static final int LEVEL_OF_1_0 = 11;
 
     private static TestServer server;
-
-    @Parameter
-    int formatLevel;
 
     record Pool(int maxSize, Optional<Duration> timeout) {
         Pool {
@@ -76,25 +66,20 @@ class JavaAppClientTest {
 
     record Login(String password) {}
 
-    @BeforeParameterizedClassInvocation
-    static void start(int formatLevel) {
+    @BeforeAll
+    static void start() {
         SealingKeys keys = SealingKeys.parse(List.of(SealingKeys.newKey(new Random(1))));
         server = TestServer.start(new HttpConfig("127.0.0.1", 0, "n1", "test", "1", List.of()).withSealingKeys(keys));
         // Roll-outs and secrets need a high format level, which only a leader raises.
         until(() -> submit(new MemberCommand.ClaimLeadership("n1", new UUID(4, 4))) instanceof Outcome.Done);
         try (StateView view = server.node().replica().view().orElseThrow()) {
             long epoch = Leadership.in(view).orElseThrow().epoch();
-            if (formatLevel == LEVEL_OF_1_0) {
-                // This member holds the upgrade back. It never votes, so changes ask for a quorum of one.
-                String url = "http://127.0.0.1:" + TestPorts.free(1);
-                submit(new MemberCommand.RegisterMember("n2", new UUID(5, 5), url, formatLevel));
-            }
-            submit(new LeaderCommand.RaiseFormatLevel(epoch, formatLevel));
+            submit(new LeaderCommand.RaiseFormatLevel(epoch, EntryCodec.FORMAT_LEVEL));
             submit(new LeaderCommand.Tick(epoch, System.currentTimeMillis()));
         }
     }
 
-    @AfterParameterizedClassInvocation
+    @AfterAll
     static void stop() {
         JavaClientTest.stop(server);
     }
@@ -522,11 +507,6 @@ class JavaAppClientTest {
         }
         try (var pool = bindCanary(name, byPath, cache)) {
             assertEquals(20, pool.get().maxSize());
-            // A node of 1.0 cannot serve the second roll-out without the first.
-            if (formatLevel == LEVEL_OF_1_0) {
-                assertEquals(Optional.empty(), pool.get().timeout());
-                assertFalse(pool.reject("still timeouts"));
-            }
             server.post(first + ":abort", "");
 
             until(() ->

@@ -58,11 +58,8 @@ abstract class WholeAppCommand extends PlannedCommand {
     private Optional<String> connectedInstance() {
         String after = "";
         while (true) {
-            JsonNode page = readUnless(404, "/v1/config-instances/" + application + "?limit=1000" + after);
-            if (page.isMissingNode()) {
-                return Optional.of("this node runs an older version of Parley, which cannot tell whether " + application
-                        + " has connected instances");
-            }
+            JsonNode page = get("/v1/config-instances/" + application + "?limit=1000" + after)
+                    .json();
             for (JsonNode instance : page.path("items")) {
                 if (!instance.path("state").asText().equals("gone")) {
                     return Optional.of(application + " still has connected instances, such as "
@@ -82,8 +79,8 @@ abstract class WholeAppCommand extends PlannedCommand {
 
     final AppAttachments readAttachments() {
         Map<String, JsonNode> protections = new TreeMap<>();
-        // An older node has no protections.
-        readUnless(404, "/v1/config-protections")
+        get("/v1/config-protections")
+                .json()
                 .path("items")
                 .valueStream()
                 .filter(item -> item.has("prefix"))
@@ -105,7 +102,7 @@ abstract class WholeAppCommand extends PlannedCommand {
 
     /** A hook runs as the user who last saved it, so only its owner should change it. */
     final void warnOfHooks() {
-        readUnless(403, "/v1/hooks")
+        readUnlessForbidden("/v1/hooks")
                 .path("hooks")
                 .valueStream()
                 .filter(hook -> (hook.path("prefix").asText() + "/").startsWith(application + "/"))
@@ -113,11 +110,11 @@ abstract class WholeAppCommand extends PlannedCommand {
                         + hook.path("prefix").asText() + "; update or delete it with parley hook"));
     }
 
-    private JsonNode readUnless(int status, String url) {
+    private JsonNode readUnlessForbidden(String url) {
         try {
             return get(url).json();
         } catch (CommandFailure failure) {
-            if (failure.status() != status) {
+            if (failure.status() != 403) {
                 throw failure;
             }
             return MissingNode.getInstance();

@@ -163,14 +163,7 @@ final class AuditSearchCommand extends AskingCommand {
     }
 
     private JsonNode page(String path) {
-        try {
-            return get(everyRead ? path : path + "&fold=true").json();
-        } catch (CommandFailure failure) {
-            if (everyRead || !failure.type().equals("unknown-parameter")) {
-                throw failure;
-            }
-            return get(path).json(); // the node runs Parley 1.0
-        }
+        return get(everyRead ? path : path + "&fold=true").json();
     }
 
     /** An entry as people read it. */

@@ -66,12 +66,7 @@ final class LogSources {
                     break;
                 }
             } catch (CommandFailure failure) {
-                failures.add(
-                        failure.status() == 404
-                                ? failure.withMessage(node
-                                        + " does not serve its log: it is too old for backup --follow, or it is not a Parley"
-                                        + " node; upgrade the cluster, or use backup --out")
-                                : failure);
+                failures.add(failure);
             }
         }
         return best.orElseThrow(failures::getFirst);

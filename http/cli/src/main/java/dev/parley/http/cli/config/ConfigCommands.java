@@ -100,11 +100,7 @@ public final class ConfigCommands {
                 }
                 // This listing says that it is partial, or fails if the user may read nothing below the prefix.
                 ReadableListing.get(endpoint, terminal, form, "/v1/config?as=flat", prefix, "");
-                try {
-                    watch(target + "&readable=true");
-                } catch (CommandFailure failure) {
-                    throw failure.status() == 400 ? refusal : failure; // An older node cannot filter a watch.
-                }
+                watch(target + "&readable=true");
             }
         }
 

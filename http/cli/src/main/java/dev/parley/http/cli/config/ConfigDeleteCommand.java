@@ -141,7 +141,7 @@ public final class ConfigDeleteCommand extends AskingCommand {
         boolean touchesLayer = paths.stream()
                 .anyMatch(entry -> !entry.endsWith("/") && LayerPath.of(entry).isPresent());
         if (touchesLayer || change.strict().isGiven()) {
-            plan = ChangePlan.requestIfSupported(url -> post(url, release));
+            plan = Optional.of(ChangePlan.request(this, release));
         }
         change.strict().check(ChangePlan.jsonOf(plan));
         plan.ifPresent(shown -> shown.warnings().forEach(this::warn));

@@ -113,9 +113,8 @@ public final class ConfigSecretsCommand extends AskingCommand {
             ((ObjectNode) secret).put("mod_revision", 0).put("staged", false).put("state", state(secret, currentKey));
         }
         for (JsonNode credential : list.path("credentials")) {
-            // Every row has the fields of an entry. A node of version 1.1 reports no revision, which becomes 0.
+            // Every row has the fields of an entry.
             ((ObjectNode) credential)
-                    .put("mod_revision", credential.path("mod_revision").asLong())
                     .put("staged", false)
                     .put(
                             "path",

@@ -84,14 +84,13 @@ final class EntryChange {
         }
         listRelease = new StoredList(command, path).releaseWith(json, ifRevision);
         ObjectNode intent = listRelease.orElseGet(() -> intent(ifRevision));
-        plan = ChangePlan.requestIfSupported(url -> unseal.send(url, attempt -> command.post(attempt, intent)));
-        options.strict().check(ChangePlan.jsonOf(plan));
-        plan.ifPresent(shown -> {
-            shown.warnings().forEach(command::warn);
-            if (shown.isDestructive()) {
-                confirm.accept(() -> shown.describe(List.of()), "Make this change?");
-            }
-        });
+        ChangePlan shown = ChangePlan.request(url -> unseal.send(url, attempt -> command.post(attempt, intent)));
+        plan = Optional.of(shown);
+        options.strict().check(shown.json());
+        shown.warnings().forEach(command::warn);
+        if (shown.isDestructive()) {
+            confirm.accept(() -> shown.describe(List.of()), "Make this change?");
+        }
     }
 
     private ObjectNode intent(long ifRevision) {

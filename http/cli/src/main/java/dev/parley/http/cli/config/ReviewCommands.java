@@ -58,11 +58,11 @@ public final class ReviewCommands {
         }
     }
 
-    /** Empty if the review is closed, if the user may not read its values, or if the node is too old or too busy to plan it. */
+    /** Empty if the review is closed, if the user may not read its values, or if the node is too busy to plan it. */
     private static Optional<ChangePlan> plan(AskingCommand command, String id) {
         ObjectNode intent = Endpoint.JSON.createObjectNode().put("review", id);
         try {
-            return ChangePlan.requestIfSupported(url -> command.post(url, intent));
+            return Optional.of(ChangePlan.request(command, intent));
         } catch (CommandFailure failure) {
             if (failure.status() == 0 && failure.exitCode() == ExitCode.UNAVAILABLE) {
                 throw failure;

@@ -1,7 +1,6 @@
 package dev.parley.http.cli.config;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.parley.http.cli.config.files.PrefixSchemas;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.EmergencyOption;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -34,7 +33,7 @@ final class SchemaChangeOptions {
     void requestReview(AskingCommand command, ObjectNode edit) {
         ObjectNode body = Endpoint.JSON.createObjectNode();
         body.putArray("schemas").add(edit);
-        NodeAnswer review = PrefixSchemas.inReview(() -> command.post("/v1/config-reviews", body));
+        NodeAnswer review = command.post("/v1/config-reviews", body);
         String id = review.json().path("id").asText();
         command.print(review, id);
         command.note(

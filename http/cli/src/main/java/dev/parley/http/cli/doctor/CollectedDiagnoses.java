@@ -7,8 +7,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * The responses to {@code GET /v1/diagnosis} of the asked node and of the peers that it reaches. Each may be a problem instead, as from an
- * earlier release.
+ * The responses to {@code GET /v1/diagnosis} of the asked node and of the peers that it reaches. Each may be a problem instead.
  */
 record CollectedDiagnoses(Response own, List<Response> peers) {
     /** One node's response, and the time on this machine's clock before the request and after the response. */

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Checks what the nodes report about their disks. Nodes of earlier releases report nothing. */
+/** Checks what the nodes report about their disks. */
 final class DiskCheck {
     /** Every write waits for an fsync, so users notice a mean of this length. */
     private static final long SLOW_FSYNC_MICROS = 100_000;

@@ -224,7 +224,6 @@ final class MemberCheck {
                 : Diagnosis.warning(count + "; after one more failure, " + effect, remedy);
     }
 
-    /** Does not use {@code failures_tolerated}, in which nodes of earlier releases count only the voters. */
     private Diagnosis voterMajority() {
         int total = voters.path("total").asInt();
         int live = voters.path("live").asInt();

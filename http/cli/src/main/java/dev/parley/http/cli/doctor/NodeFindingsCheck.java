@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Passes on what each node has found about itself, and compares the nodes' settings and clocks. Nodes of earlier releases report nothing. */
+/** Passes on what each node has found about itself, and compares the nodes' settings and clocks. */
 final class NodeFindingsCheck {
     /** Other checks describe these kinds in more detail for the node that was asked. */
     private static final Set<String> EXPLAINED_FOR_OWN_NODE =

@@ -10,6 +10,7 @@ import dev.parley.client.instance.PollRequest;
 import dev.parley.http.cli.shared.client.FailureMessages;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.message.Percent;
 import java.time.Duration;
 import java.util.Set;
@@ -60,7 +61,8 @@ final class ConfigFeed implements InstanceSource<ProgramConfig> {
                 request.to(stablePath() + "&client=" + Percent.encode(options.client())),
                 RequestTimeouts.onePass(timeout).holding(request.hold()),
                 request::forRetry);
-        PollReply<ProgramConfig> reply = PollReply.of(answer.headers());
+        PollReply<ProgramConfig> reply = PollReply.<ProgramConfig>of(answer.headers())
+                .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, PollReply.NODE_TOO_OLD));
         boolean isUnchanged = answer.body().length == 0 && !request.etag().isEmpty();
         if (isUnchanged || request.ignoresValues()) {
             return reply;

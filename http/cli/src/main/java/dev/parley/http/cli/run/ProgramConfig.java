@@ -42,12 +42,6 @@ record ProgramConfig(
         return withoutRollouts.isEmpty();
     }
 
-    /** Whether a program that reads from Parley by itself would still get rejected values in place of these. */
-    boolean isSubstitute() {
-        return version.filter(it -> it.origin() == ConfigVersion.Origin.SUBSTITUTE)
-                .isPresent();
-    }
-
     /** Includes those of the stable configuration, because a roll-out may delete a variable. */
     @Override
     public Set<String> overrides() {

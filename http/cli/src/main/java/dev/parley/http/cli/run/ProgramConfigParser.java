@@ -54,7 +54,7 @@ record ProgramConfigParser(RunOptions options, Set<String> presetVariables, Char
                     .flatMap(entry -> Stream.of(entry.getKey(), entry.getValue().utf8()));
             digests.put(layer.prefix(), digest(entries));
         }
-        // Unlike the header Parley-Missing, the layers tell this for the cache and for nodes of 1.0 too.
+        // Unlike the header Parley-Missing, the layers tell this for the cache too.
         boolean hasOwnEntries = UnknownNames.hasOwnEntries(options, digests.keySet());
         return new ProgramConfig(stack.revision(), Map.copyOf(digests), hasOwnEntries, input(stack.layers()), answer);
     }

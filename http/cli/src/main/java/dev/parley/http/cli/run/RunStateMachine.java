@@ -213,9 +213,6 @@ final class RunStateMachine {
             begin(Purpose.FIRST_START, config, CHECK, INSTALL, START, VERIFY);
         } else if (!followsChanges && (!config.looksLike(working) || hasReadRejected)) {
             isRolloutOpen = false;
-        } else if (mode == UpdateMode.RELOAD_FROM_PARLEY && config.isSubstitute()) {
-            // A reload would make the program read the rejected values.
-            hasReadRejected |= !working.isStable();
         } else if (hasVanished(config)) {
             keepDespiteVanished(config, working);
         } else if (knownFailure != null) {
@@ -507,7 +504,7 @@ final class RunStateMachine {
     private void accept(ProgramConfig config) {
         working = config;
         blocked = null;
-        hasReadRejected = mode == UpdateMode.RELOAD_FROM_PARLEY && config.isSubstitute();
+        hasReadRejected = false;
         failures.remove(config.input().digest());
         ProgramConfig stable = config.stable();
         if (!failures.containsKey(stable.input().digest())

@@ -189,7 +189,7 @@ final class IntendedChangeTest {
     void aStrictCommandRefusesWhatAnOlderNodeHasNotChecked() throws IOException {
         String plan = "{\"revision\":1,\"entries\":[],\"warnings\":[]}";
         try (var old = new CannedNode(Map.of("/v1/config-plans", plan, "/v1/config/", "{\"revision\":2}"))) {
-            old.run("config set a/b/c 1 --strict").assertFails(ExitCode.UNAVAILABLE, "older version");
+            old.run("config set a/b/c 1 --strict").assertFails(ExitCode.UNAVAILABLE, "version 1.5 or newer");
             assertEquals("2\n", old.run("config set a/b/c 1").output());
         }
     }

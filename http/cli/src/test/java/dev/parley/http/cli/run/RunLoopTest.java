@@ -14,7 +14,6 @@ import dev.parley.http.TestPorts;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
-import dev.parley.store.Tier;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.LeaderCommand;
@@ -39,24 +38,18 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.AfterParameterizedClassInvocation;
-import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real programs under {@code run}, against a node in this JVM. Each test has an application of its own. */
-@ParameterizedClass
-@MethodSource("formatLevels")
 @Tag("slow")
 final class RunLoopTest {
     /** Notes each start in a file named after its client, and cannot start with a pool of 5000. */
@@ -71,19 +64,7 @@ final class RunLoopTest {
 
     private static final String CRASHES_ON_DEMAND = "until [ -e \"$DIR/crash\" ]; do sleep 0.1; done; exit 3";
 
-    /** At this format level, a node ignores verdicts in polls. */
-    static final int LEVEL_OF_1_0 = 11;
-
     private static TestServer server;
-
-    @Parameter
-    int formatLevel;
-
-    static IntStream formatLevels() {
-        return Tier.isExhaustive()
-                ? IntStream.of(LEVEL_OF_1_0, EntryCodec.FORMAT_LEVEL)
-                : IntStream.of(EntryCodec.FORMAT_LEVEL);
-    }
 
     @TempDir
     Path directory;
@@ -91,23 +72,18 @@ final class RunLoopTest {
     private final List<AutoCloseable> running = new ArrayList<>();
     private final List<String> proxiedMethods = new CopyOnWriteArrayList<>();
 
-    @BeforeParameterizedClassInvocation
-    static void startNode(int formatLevel) {
+    @BeforeAll
+    static void startNode() {
         server = TestServer.start();
         await(() -> submit(new MemberCommand.ClaimLeadership("n1", new UUID(4, 4))), Outcome.Done.class::isInstance);
         try (StateView view = server.node().replica().view().orElseThrow()) {
             long epoch = Leadership.in(view).orElseThrow().epoch();
-            if (formatLevel == LEVEL_OF_1_0) {
-                // This member holds the upgrade back. It never votes, so changes ask for a quorum of one.
-                String url = "http://127.0.0.1:" + TestPorts.free(1);
-                submit(new MemberCommand.RegisterMember("n2", new UUID(5, 5), url, formatLevel));
-            }
-            submit(new LeaderCommand.RaiseFormatLevel(epoch, formatLevel));
+            submit(new LeaderCommand.RaiseFormatLevel(epoch, EntryCodec.FORMAT_LEVEL));
             submit(new LeaderCommand.Tick(epoch, System.currentTimeMillis()));
         }
     }
 
-    @AfterParameterizedClassInvocation
+    @AfterAll
     static void stopNode() {
         server.close();
     }
@@ -171,9 +147,7 @@ final class RunLoopTest {
         String rollout = beginRollout("preset/prod/dir", "2");
         awaitReport("ps", "preset/_base/", "applied", set("preset/_base/dir", "3"));
 
-        assertEquals(
-                formatLevel == LEVEL_OF_1_0 ? 1 : 0,
-                server.get(rollout).json().at("/clients/read").asInt());
+        assertEquals(0, server.get(rollout).json().at("/clients/read").asInt());
     }
 
     @ParameterizedTest
@@ -201,13 +175,11 @@ final class RunLoopTest {
         awaitStatus(rollout, "left");
         long id = server.get(rollout).json().path("id").asLong();
         try (StateView view = server.node().replica().view().orElseThrow()) {
-            assertEquals(
-                    formatLevel != LEVEL_OF_1_0,
-                    Rollouts.reader(view, id, "e")
-                            .orElseThrow()
-                            .sessions()
-                            .getFirst()
-                            .isOrderly());
+            assertTrue(Rollouts.reader(view, id, "e")
+                    .orElseThrow()
+                    .sessions()
+                    .getFirst()
+                    .isOrderly());
         }
     }
 
@@ -223,9 +195,7 @@ final class RunLoopTest {
         await(proxiedMethods::size, count -> count >= 10);
 
         assertEquals(revision, server.get("/v1/config-acks").revision());
-        assertEquals(
-                formatLevel == LEVEL_OF_1_0 ? 1 : 0,
-                proxiedMethods.stream().filter("POST"::equals).count());
+        assertEquals(0, proxiedMethods.stream().filter("POST"::equals).count());
     }
 
     @Test
@@ -610,7 +580,7 @@ final class RunLoopTest {
                 .toArray(String[]::new);
         HttpReply reply = server.send(
                 exchange.getRequestMethod(), exchange.getRequestURI().toString(), body, headers);
-        for (String name : List.of("ETag", "Parley-Stable", "Parley-Rollouts")) {
+        for (String name : List.of("ETag", "Parley-Stable")) {
             reply.header(name).ifPresent(value -> exchange.getResponseHeaders().set(name, value));
         }
         exchange.sendResponseHeaders(reply.status(), reply.bytes().length == 0 ? -1 : reply.bytes().length);

@@ -95,7 +95,7 @@ final class RunStateMachineTest {
 
     /**
      * {@code 2=a,y#} is a read with the values of a roll-out, whose stable layers are a and x. {@code ok} and {@code bad} report a check.
-     * {@code 3=a,x~} stands in for rejected values that a node of 1.0 still serves. Each case begins with a roll-out on trial.
+     * Each case begins with a roll-out on trial.
      */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
@@ -109,7 +109,6 @@ final class RunStateMachineTest {
         or by a reload                      | RELOAD_FILE | unready unready unready | PROBE2 bad PROBE2 bad PROBE2 bad -2 CHECK0 INSTALL0 RELOAD0 VERIFY0
         or once the roll-out has stopped    | RELOAD_FROM_PARLEY | unready unready unready 3=a,x | PROBE2 bad PROBE2 bad PROBE2 bad -2 CHECK3 INSTALL3 RELOAD3 VERIFY3 save3 +3
         the cluster's verdict restores too  | RESTART | 3=a,x | CHECK3 SPLAY3 INSTALL3 STOP3 START3 VERIFY3 save3 +3
-        Spring is not reloaded in vain      | RELOAD_FROM_PARLEY | 3=a,x~ tick 4=a,x | CHECK4 INSTALL4 RELOAD4 VERIFY4 save4 +4
         a finished value is cached          | RESTART | 3=a,y tick | save3 +3
         a trial that is over needs no probe | RESTART | tick 3=a,y tick | PROBE2 ok save3 +3
         an aborted value is no fallback     | RELOAD_FILE | 3=a,x VERIFY:fails | CHECK3 INSTALL3 RELOAD3 VERIFY3 exit1
@@ -140,7 +139,6 @@ final class RunStateMachineTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-        a rejected value is not tried    |       | 2=a,x~ tick | CHECK2 INSTALL2 START2 VERIFY2 save2 +2
         a job confirms                   |       | 2=a,y# VERIFY:exit0 | CHECK2 INSTALL2 START2 VERIFY2 save0 +2 ok exit0
         a failed job does not run twice  |       | 2=a,y# VERIFY:exit3 | CHECK2 INSTALL2 START2 VERIFY2 -2 exit3
         an outdated cache is no excuse   | 1=a,y | 2=a,y# CHECK:fails | CHECK2 -2 STOP0 CHECK0 INSTALL0 START0 VERIFY0 save0
@@ -409,15 +407,14 @@ final class RunStateMachineTest {
     }
 
     static ProgramConfig offered(String text) {
-        ProgramConfig read = config(text.replaceFirst("[#%~]$", ""));
+        ProgramConfig read = config(text.replaceFirst("[#%]$", ""));
         ProgramConfig config =
                 switch (text.charAt(text.length() - 1)) {
                     case '#' -> read.inRollout(config("0=a,x"));
                     case '%' -> read.inRollout(config("0=,"));
                     default -> read;
                 };
-        Origin origin = text.endsWith("~") ? Origin.SUBSTITUTE : Origin.POLL;
-        return config.offeredAs(new ConfigVersion(origin, text, config.isStable(), 0, Map.of(), Set.of()));
+        return config.offeredAs(new ConfigVersion(Origin.POLL, text, config.isStable(), 0, Map.of(), Set.of()));
     }
 
     private static ProgramConfig config(String text) {

@@ -39,8 +39,6 @@ final class AnswerParser {
     private boolean chunked;
     private boolean keepAlive = true;
     private String etag = "";
-    private String revision = "0";
-    private boolean takesVerdicts;
 
     void reset() {
         state = State.STATUS;
@@ -140,26 +138,12 @@ final class AnswerParser {
             keepAlive = !text.toLowerCase(Locale.ROOT).endsWith("close");
         } else if (colon == 4 && text.regionMatches(true, 0, "ETag", 0, 4)) {
             etag = text.substring(colon + 1).strip();
-        } else if (colon == 15 && text.regionMatches(true, 0, "Parley-Revision", 0, 15)) {
-            revision = text.substring(colon + 1);
-        } else if (colon == 13 && text.regionMatches(true, 0, "Parley-Stable", 0, 13)) {
-            takesVerdicts = true;
         }
     }
 
     /** Of the latest answer that had one. */
     String etag() {
         return etag;
-    }
-
-    /** Of the latest answer that had one. */
-    long revision() {
-        return Long.parseLong(revision.strip());
-    }
-
-    /** Whether a response has shown that the node reads the verdicts in polls. Nodes of version 1.0 ignore them. */
-    boolean takesVerdicts() {
-        return takesVerdicts;
     }
 
     int status() {

@@ -92,26 +92,13 @@ final class FleetConfig implements AutoCloseable {
         post("/v1/config-rollouts", rollout);
     }
 
-    CompletableFuture<?> rejectInPoll(String client, String session, String etag) {
+    CompletableFuture<?> reject(String client, String session, String etag) {
         send(request(pollPath(client))
                 .header("Parley-Session", session)
                 .header("Parley-Verdict", "rejected")
                 .header("Parley-Reason", REASON.replace(" ", "%20"))
                 .header("If-None-Match", etag)
                 .build());
-        return lastRequest;
-    }
-
-    CompletableFuture<?> rejectInReport(String client, long revision) {
-        post(
-                "/v1/config-acks",
-                Endpoint.JSON
-                        .createObjectNode()
-                        .put("client", client)
-                        .put("prefix", LAYER)
-                        .put("revision", revision)
-                        .put("status", "rejected")
-                        .put("reason", REASON));
         return lastRequest;
     }
 

@@ -98,9 +98,7 @@ final class PollingFleet implements Fleet {
 
     /** Completes when the node has accepted the rejection, which stops the roll-out in the same log entry. */
     CompletableFuture<?> reject() {
-        return firstClient.takesVerdicts()
-                ? config.rejectInPoll(name(0), session, firstClient.etag())
-                : config.rejectInReport(name(0), firstClient.revision());
+        return config.reject(name(0), session, firstClient.etag());
     }
 
     @Override

@@ -49,7 +49,8 @@ public final class ApplyCommand extends FilesCommand {
             throw usage("--if-revision " + since + " is later than the current revision, " + plan.revision());
         }
         PlanReport.leftovers(plan).forEach(this::note);
-        if (change.isReview() && !plan.prefixSchemas().isEmpty() && reviewWithSchemas(plan, since)) {
+        if (change.isReview() && !plan.prefixSchemas().isEmpty()) {
+            reviewWithSchemas(plan, since);
             return;
         }
         if (!plan.hasChanges()) {
@@ -74,12 +75,8 @@ public final class ApplyCommand extends FilesCommand {
         change.noteNextStep(this, result);
     }
 
-    /**
-     * Requests one review of the entries and the schemas of prefixes.
-     *
-     * @return false if the cluster is too old for that
-     */
-    private boolean reviewWithSchemas(FilePlan plan, long since) {
+    /** Requests one review of the entries and the schemas of prefixes. */
+    private void reviewWithSchemas(FilePlan plan, long since) {
         ObjectNode body = JsonNodeFactory.instance.objectNode().put("comment", comment);
         if (plan.hasChanges()) {
             body = change.body(plan.release(since), comment);
@@ -100,15 +97,7 @@ public final class ApplyCommand extends FilesCommand {
         plan.prefixSchemas().forEach(schema -> schemas.addObject()
                 .put("prefix", schema.path())
                 .set("schema", schema.wanted().schema()));
-        try {
-            publish(body, plan);
-            return true;
-        } catch (CommandFailure failure) {
-            if (PrefixSchemas.isUnsupported(failure)) {
-                return false;
-            }
-            throw failure;
-        }
+        publish(body, plan);
     }
 
     /** The schemas of prefixes follow the release, because the old values may violate them. */
@@ -116,9 +105,7 @@ public final class ApplyCommand extends FilesCommand {
         for (SchemaChange schema : plan.prefixSchemas()) {
             if (change.isDeferred()) {
                 note("the schema of " + schema.path()
-                        + (change.isReview()
-                                ? " can be reviewed once all nodes are upgraded"
-                                : " cannot be rolled out; to attach it, run apply again later without --stage"));
+                        + " cannot be rolled out; to attach it, run apply again later without --stage");
                 continue;
             }
             try {

@@ -10,7 +10,6 @@ import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.client.OwnPermissions;
 import dev.parley.http.cli.shared.client.StrictOption;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
-import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.message.Percent;
 import dev.parley.store.view.ApplicationSchemas;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +24,7 @@ import picocli.CommandLine.ParameterException;
 
 /** What {@code plan} and {@code apply} share: their options, the comparison, and the wording of a node's refusal. */
 abstract class FilesCommand extends AskingCommand {
-    /** Tells a node that the changes come from files, whose indices name whole lists. Older nodes ignore the header. */
+    /** Tells a node that the changes come from files, whose indices name whole lists. */
     private static final Map<String, String> HEADERS =
             Map.of("Content-Type", "application/json", "Parley-Source", "files");
 
@@ -180,7 +179,7 @@ abstract class FilesCommand extends AskingCommand {
                                     LayerNames.prefix(application.path("name").asText(), profile.asText())))
                     .toList();
         } catch (CommandFailure failure) {
-            // The files can be applied even if the node is too old to list layers, or has too many of them.
+            // The files can be applied even if the node has too many layers to list.
             if (options.pruneLayers || revision.isEmpty() || failure.status() / 100 != 4) {
                 throw failure;
             }
@@ -226,22 +225,11 @@ abstract class FilesCommand extends AskingCommand {
             release.set("stages", stages);
             release.putObject("stop_when").put("silent", ChangeOptions.SILENT_DEFAULT);
         }
-        effect = PlanEffect.ofDryRun(
-                stages.isEmpty() ? "/v1/config-releases" : "/v1/config-rollouts", url -> send(url, release, plan));
+        effect = PlanEffect.of(send("/v1/config-plans", release, plan).json());
         if (stages.isEmpty() && !effect.needsRollout()) {
             effect = effect.withoutTargets();
         }
         effect.warnings().forEach(this::warn);
-        if (effect.json().isMissingNode()) {
-            // A former release would store a schema as an ordinary value, and check nothing against it.
-            if (!plan.schemas().isEmpty()) {
-                throw new CommandFailure(
-                        ExitCode.UNAVAILABLE,
-                        plan.schemas().getFirst().wanted().file()
-                                + " can be applied once all nodes are upgraded; nothing was changed");
-            }
-            warn("this node runs an older version of Parley, which cannot check the effect on services");
-        }
     }
 
     /** A plan often runs with a token that may only read, so a missing permission to write is not worth a note. */

@@ -26,8 +26,8 @@ import java.util.stream.IntStream;
 
 /** The differences between files and their layers, as a node has found them at one revision. */
 record NodeComparison(List<FileDiff> layers, long revision) {
-    /** A node responds with these if it is too old for the request, or if the request exceeds its limits or its memory. */
-    private static final Set<Integer> UNSUPPORTED = Set.of(400, 404, 413, 422, 429, 503);
+    /** A node responds with these if the request exceeds its limits or its memory. */
+    private static final Set<Integer> TOO_LARGE = Set.of(400, 413, 422, 429, 503);
 
     /** Empty if the node cannot compare the files, which may be larger than any request. */
     static Optional<NodeComparison> request(AskingCommand command, List<FileLayer> files, boolean prunes) {
@@ -48,7 +48,7 @@ record NodeComparison(List<FileDiff> layers, long revision) {
                     .toList();
             return Optional.of(new NodeComparison(diffs, plan.path("revision").asLong()));
         } catch (CommandFailure failure) {
-            if (UNSUPPORTED.contains(failure.status())) {
+            if (TOO_LARGE.contains(failure.status())) {
                 return Optional.empty();
             }
             throw failure;

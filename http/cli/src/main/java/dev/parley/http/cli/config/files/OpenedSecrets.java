@@ -9,7 +9,6 @@ import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.PropertyNames;
 import dev.parley.http.cli.shared.client.AskingCommand;
-import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.message.Percent;
 import dev.parley.store.data.LayerPath;
 import java.util.HashMap;
@@ -49,15 +48,8 @@ public final class OpenedSecrets {
 
     /** Reads an entry with its secrets opened. @param query encoded, with its question mark */
     public static JsonNode open(AskingCommand command, String path, String query) {
-        try {
-            return command.get("/v1/config-secrets/" + Percent.encodeName(path) + query)
-                    .json();
-        } catch (CommandFailure failure) {
-            throw failure.status() == 404 && !failure.type().equals("no-such-path")
-                    ? failure.withMessage(
-                            "this node runs an older version of Parley, which cannot open a single secret; upgrade it first")
-                    : failure;
-        }
+        return command.get("/v1/config-secrets/" + Percent.encodeName(path) + query)
+                .json();
     }
 
     /** Each sealing gives a different text, so a secret that has not changed keeps the text that is stored at the revision. */

@@ -7,10 +7,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.appconfig.ConfigVariables;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.LineForms;
-import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.client.NodeWarnings;
 import dev.parley.http.cli.shared.client.Targets;
-import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.plan.FileValue;
 import dev.parley.http.plan.LayerDiff;
 import dev.parley.store.data.ControlCharacters;
@@ -22,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -30,7 +27,7 @@ import java.util.stream.Stream;
 /**
  * What a plan means for applications, as a node has computed it.
  *
- * @param json missing if nothing changes, or if the node runs a former release
+ * @param json missing if nothing changes
  * @param targets empty unless the change is to be rolled out
  * @param plan the node's whole response
  */
@@ -42,37 +39,9 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
     private static final int NAMES_SHOWN_MAX = 5;
     private static final int VALUES_SHOWN_MAX = 50;
 
-    /**
-     * @param path of the request for releases, or for roll-outs, whose dry run replaces the plan on an older node
-     * @param send posts the change to the URL that it is given
-     */
-    public static PlanEffect ofDryRun(String path, Function<String, NodeAnswer> send) {
-        try {
-            return of(send.apply("/v1/config-plans").json());
-        } catch (CommandFailure failure) {
-            if (!isUnsupported(failure)) {
-                throw failure;
-            }
-        }
-        try {
-            return of(send.apply(path + "?dry_run=true&effect=true").json());
-        } catch (CommandFailure failure) {
-            if (failure.status() != 400
-                    || !failure.problem().path("field").asText().equals("effect")) {
-                throw failure;
-            }
-            return of(send.apply(path + "?dry_run=true").json());
-        }
-    }
-
     /** @param plan a node's plan or dry run */
     public static PlanEffect of(JsonNode plan) {
         return new PlanEffect(plan.path("effect"), Obstacle.allOf(plan), Targets.of(plan), plan);
-    }
-
-    /** Whether the request for a plan failed because the node runs an older version. */
-    public static boolean isUnsupported(CommandFailure failure) {
-        return failure.type().equals("no-such-route");
     }
 
     /** Whether the change empties a layer, deletes a secret or locks users out, which a user at a terminal must confirm. */

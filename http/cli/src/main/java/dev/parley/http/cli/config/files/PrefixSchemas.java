@@ -2,15 +2,11 @@ package dev.parley.http.cli.config.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
-import dev.parley.http.cli.shared.client.NodeAnswer;
-import dev.parley.http.cli.shared.terminal.CommandFailure;
-import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.message.Percent;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /** Reads and writes the schemas of prefixes, which are not entries and so cannot be part of a release. */
 public final class PrefixSchemas {
@@ -31,27 +27,6 @@ public final class PrefixSchemas {
 
     public static String url(String prefix) {
         return "/v1/config-schemas/" + Percent.encode(prefix);
-    }
-
-    /** Whether a node refused a review because it, or another node, is too old for the field {@code schemas}. */
-    static boolean isUnsupported(CommandFailure failure) {
-        return failure.status() == 503
-                ? failure.problem().path("detail").asText().contains("format_level")
-                : failure.type().equals("unknown-field")
-                        && failure.problem().path("field").asText().equals("/schemas");
-    }
-
-    /** Requests a review that has the field {@code schemas}, which an older node does not know. */
-    public static NodeAnswer inReview(Supplier<NodeAnswer> request) {
-        try {
-            return request.get();
-        } catch (CommandFailure failure) {
-            throw isUnsupported(failure)
-                    ? new CommandFailure(
-                            ExitCode.UNAVAILABLE,
-                            "the schema of a prefix can be reviewed once all nodes are upgraded; nothing was changed")
-                    : failure;
-        }
     }
 
     /** The schemas of an export that differ from the stored ones. */

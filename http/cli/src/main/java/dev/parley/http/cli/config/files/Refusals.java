@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.UnsealOption;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
-import dev.parley.http.cli.shared.terminal.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -19,19 +18,7 @@ final class Refusals {
         if (UnsealOption.isRefusal(failure)) {
             return UnsealOption.explained(failure, "delete the secret first");
         }
-        if (isFromFormerRelease(failure)) {
-            return new CommandFailure(
-                    ExitCode.UNAVAILABLE,
-                    "this node runs an older version of Parley, or an upgrade is under way; plan and"
-                            + " apply work once all nodes are upgraded, and nothing was changed");
-        }
         return failure.status() == 422 ? withFiles(failure, plan) : failure;
-    }
-
-    /** A former release knows neither the field nor the parameter. */
-    private static boolean isFromFormerRelease(CommandFailure failure) {
-        String field = failure.problem().path("field").asText();
-        return failure.status() == 400 && (field.equals("/unchanged") || field.equals("dry_run"));
     }
 
     /** After a vote, {@code errors} holds the voters' reasons under an arbitrary path, so no file can be named. */

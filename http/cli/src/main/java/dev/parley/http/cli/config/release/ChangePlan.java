@@ -11,7 +11,6 @@ import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
-import dev.parley.http.cli.shared.terminal.ExitCode;
 import java.net.URL;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,36 +22,18 @@ import java.util.stream.Stream;
 public record ChangePlan(JsonNode json, PlanEffect effect) {
     private static final String URL = "/v1/config-plans";
 
-    /** @throws CommandFailure if the node refuses the change, or is too old to plan it */
+    /** @throws CommandFailure if the node refuses the change */
     public static ChangePlan request(AskingCommand command, ObjectNode intent) {
-        return required(requestIfSupported(url -> command.post(url, intent)));
+        return request(url -> command.post(url, intent));
     }
 
-    /**
-     * Empty if the node is too old to plan changes.
-     *
-     * @param send posts the intent to the URL that it is given
-     */
-    public static Optional<ChangePlan> requestIfSupported(Function<String, NodeAnswer> send) {
-        try {
-            JsonNode json = send.apply(URL + "?values=true").json();
-            return Optional.of(new ChangePlan(json, PlanEffect.of(json)));
-        } catch (CommandFailure failure) {
-            if (PlanEffect.isUnsupported(failure)) {
-                return Optional.empty();
-            }
-            throw failure;
-        }
+    /** @param send posts the intent to the URL that it is given */
+    public static ChangePlan request(Function<String, NodeAnswer> send) {
+        JsonNode json = send.apply(URL + "?values=true").json();
+        return new ChangePlan(json, PlanEffect.of(json));
     }
 
-    static ChangePlan required(Optional<ChangePlan> plan) {
-        return plan.orElseThrow(
-                () -> new CommandFailure(
-                        ExitCode.UNAVAILABLE,
-                        "this node runs an older version of Parley, which cannot plan the change; use an upgraded node, or the command line of that version; nothing was changed"));
-    }
-
-    /** Missing if the node is too old to plan changes. */
+    /** Missing if the change needed no plan. */
     public static JsonNode jsonOf(Optional<ChangePlan> plan) {
         return plan.map(ChangePlan::json).orElseGet(MissingNode::getInstance);
     }

@@ -179,9 +179,6 @@ public final class ConfigHistoryCommand extends AskingCommand {
         if (step.has("old_values_omitted")) {
             return step.has("value") ? "  (" + step.path("value") + ")" : "";
         }
-        if (!step.has("value") && !step.has("previous") && !step.has("reverted")) {
-            return ""; // an older node does not report the old values
-        }
         String stable = step.has("previous") ? step.path("previous").toString() : "unset";
         if (RolloutStates.isReverted(step.path("state"))) {
             return "  (" + (step.has("reverted") ? step.path("reverted") : "deletion") + " reverted to " + stable + ")";

@@ -12,7 +12,6 @@ import dev.parley.http.cli.shared.terminal.Confirmation;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FreeText;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -38,15 +37,10 @@ public abstract class PlannedCommand extends AskingCommand {
 
     /** @param kind of the change, such as {@code undo} */
     protected final ChangePlan plan(String kind, ObjectNode intent) {
-        return ChangePlan.required(planIfSupported(kind, intent));
-    }
-
-    final Optional<ChangePlan> planIfSupported(String kind, ObjectNode intent) {
         ObjectNode body = change.withOwnStages(Endpoint.JSON.createObjectNode().set(kind, intent));
-        return ChangePlan.requestIfSupported(url -> send(url, body)).map(plan -> {
-            boolean isRolledOut = change.isStaged() || (plan.effect().needsRollout() && !change.isEmergency());
-            return isRolledOut ? plan : plan.withoutTargets();
-        });
+        ChangePlan plan = ChangePlan.request(url -> send(url, body));
+        boolean isRolledOut = change.isStaged() || (plan.effect().needsRollout() && !change.isEmergency());
+        return isRolledOut ? plan : plan.withoutTargets();
     }
 
     /**

@@ -138,13 +138,7 @@ public final class RollbackCommand extends RevertingCommand {
         ObjectNode body = rollback.deepCopy().put(ABORT_ROLLOUTS, true);
         Optional<ChangePlan> plan = Optional.empty();
         try {
-            plan = planIfSupported("rollback", rollback);
-            if (plan.isEmpty()) {
-                change.strict().check(ChangePlan.jsonOf(plan));
-                body.remove(ABORT_ROLLOUTS);
-                warn(
-                        "this node runs an older version of Parley, whose rollbacks abort nothing; check parley config rollout list");
-            }
+            plan = Optional.of(plan("rollback", rollback));
         } catch (CommandFailure failure) {
             if (failure.status() != 403) {
                 throw failure;

@@ -156,7 +156,7 @@ public final class ChangeOptions {
 
     /** Advises on all obstacles at once, so that the next attempt can succeed. */
     private CommandFailure withAdvice(CommandFailure failure) {
-        // An older node reports only the first obstacle, as the problem itself.
+        // A node that cannot read its state reports only the first obstacle, as the problem itself.
         Set<String> obstacles =
                 new HashSet<>(failure.problem().path("obstacles").findValuesAsText("type"));
         obstacles.add(failure.type());

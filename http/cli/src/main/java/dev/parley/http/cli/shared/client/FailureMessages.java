@@ -9,10 +9,12 @@ import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.message.ProblemType;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Turns a failed request into the message and the exit code of a command. */
 public final class FailureMessages {
     static final String UNKNOWN_OUTCOME = "; the request may or may not have taken effect";
+    static final String NODE_TOO_OLD = "The node may be too old. Commands need nodes of version 1.5 or newer.";
     private static final String TOKEN_ADVICE = "Set " + AccessFile.VARIABLE + " to a file with a valid token.";
 
     private FailureMessages() {}
@@ -110,6 +112,9 @@ public final class FailureMessages {
                     .asInconclusive();
         }
         var failure = new CommandFailure(exitCode, describe(status, problem), problem);
+        if (Set.of("no-such-route", "unknown-parameter").contains(failure.type())) {
+            return failure.withAdvice(NODE_TOO_OLD);
+        }
         // A node's own explanation names an HTTP header, which the user of a command does not set.
         return status == 401 && refusal.body().length > 0 ? failure.withAdvice(TOKEN_ADVICE) : failure;
     }

@@ -31,7 +31,7 @@ public final class StrictOption {
     }
 
     /**
-     * @param plan a node's plan or dry run of the change; missing if the node is too old for that
+     * @param plan a node's plan or dry run of the change
      * @param ownDoubts the command's own warnings that also refuse the change
      * @throws CommandFailure if the option refuses the change
      */
@@ -55,7 +55,8 @@ public final class StrictOption {
         }
         JsonNode checked = plan.path("checked");
         if (checked.isMissingNode()) {
-            throw unchecked(ExitCode.UNAVAILABLE, "this node runs an older version of Parley");
+            throw unchecked(ExitCode.UNAVAILABLE, "the node has not checked it")
+                    .withAdvice(FailureMessages.NODE_TOO_OLD);
         }
         if (!checked.path("complete").asBoolean()) {
             throw checked.path("reason").asText().equals("permission")

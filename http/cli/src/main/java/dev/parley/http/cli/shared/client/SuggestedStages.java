@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
  * @param areDefault whether they are the protection's default stages, which a review gets without {@code --stage}
  */
 public record SuggestedStages(String options, boolean areDefault) {
-    /** For an older node, which suggests no stages. */
+    /** For a response that suggests no stages. */
     private static final String EXAMPLE = "--stage 1:10m";
 
     /** @param response a plan, a dry run or a refusal */

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 /**
  * Describes the targets of a roll-out for people, in the same words in plans, reviews and roll-outs. Does no I/O.
  *
- * @param json the field {@code targets} of a response; missing if the change has no stages, or if the node is older
+ * @param json the field {@code targets} of a response; missing if the change has no stages
  */
 public record Targets(JsonNode json) {
     public static final Targets NONE = new Targets(MissingNode.getInstance());

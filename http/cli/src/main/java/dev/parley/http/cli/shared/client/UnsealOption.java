@@ -9,22 +9,12 @@ public final class UnsealOption {
     @Option(names = "--unseal", description = "Allow a plain-text value to replace a secret.")
     boolean isGiven;
 
-    /**
-     * Sends a change. The parameter {@code unseal} is added only after a node has asked for it, because earlier releases do not know it.
-     *
-     * @param request sends the change to the URL that it is given
-     */
+    /** @param request sends the change to the URL that it is given */
     public NodeAnswer send(String url, Function<String, NodeAnswer> request) {
         try {
-            return request.apply(url);
+            return request.apply(isGiven ? url + (url.contains("?") ? "&" : "?") + "unseal=true" : url);
         } catch (CommandFailure failure) {
-            if (!isRefusal(failure)) {
-                throw failure;
-            }
-            if (!isGiven) {
-                throw explained(failure, "use --unseal to store it as plain text");
-            }
-            return request.apply(url + (url.contains("?") ? "&" : "?") + "unseal=true");
+            throw isRefusal(failure) ? explained(failure, "use --unseal to store it as plain text") : failure;
         }
     }
 

@@ -3,7 +3,6 @@ package dev.parley.http.cli.shared.request;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.output.OutputForm;
-import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.message.Percent;
 import java.util.function.Function;
@@ -32,20 +31,9 @@ public final class ReadableListing {
         return answer;
     }
 
-    /** Sends the request with {@code readable=true}, unless the output is JSON or the node is too old for that parameter. */
+    /** Sends the request with {@code readable=true}, unless the output is JSON. */
     public static NodeAnswer request(OutputForm form, String target, Function<String, NodeAnswer> get) {
-        if (form.isJson()) {
-            // A program would mistake a part of the configuration for the whole.
-            return get.apply(target);
-        }
-        try {
-            return get.apply(target + "&readable=true");
-        } catch (CommandFailure failure) {
-            if (failure.status() == 400
-                    && failure.problem().path("field").asText().equals("readable")) {
-                return get.apply(target);
-            }
-            throw failure;
-        }
+        // A program would mistake a part of the configuration for the whole.
+        return get.apply(form.isJson() ? target : target + "&readable=true");
     }
 }

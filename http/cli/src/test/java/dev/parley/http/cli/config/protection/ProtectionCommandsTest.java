@@ -152,10 +152,10 @@ final class ProtectionCommandsTest {
     }
 
     @Test
-    void aReviewIsShownByANodeThatCannotPlan() throws IOException {
+    void aReviewIsShownEvenWithoutItsPlan() throws IOException {
         String review = "{\"id\":\"7\",\"state\":\"open\",\"changes\":[{\"path\":\"a\",\"value\":1}]}";
-        try (var older = new CannedNode(Map.of("/v1/config-reviews", review))) {
-            assertContains("+ a  1", older.run("config review show 7").output());
+        try (var canned = new CannedNode(Map.of("/v1/config-reviews", review))) {
+            assertContains("+ a  1", canned.run("config review show 7").output());
         }
     }
 
@@ -238,8 +238,8 @@ final class ProtectionCommandsTest {
     @Test
     void unfreezeShowsTheReasonOfAPauseThatHasNoCause() throws IOException {
         String rollouts = "{\"items\":[{\"id\":\"7\",\"state\":\"paused\",\"reason\":\"no client has read it\"}]}";
-        try (var older = new CannedNode(Map.of("/v1/config-freezes", "{}", "/v1/config-rollouts", rollouts))) {
-            CommandRun unfreeze = older.run("config unfreeze --env prod");
+        try (var canned = new CannedNode(Map.of("/v1/config-freezes", "{}", "/v1/config-rollouts", rollouts))) {
+            CommandRun unfreeze = canned.run("config unfreeze --env prod");
             unfreeze.output();
             assertEquals("roll-out 7 is still paused: no client has read it\n", unfreeze.errors());
         }
