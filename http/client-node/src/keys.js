@@ -74,7 +74,8 @@ class Keys {
 
   /** @type {api.Keys["watch"]} */
   async watch(prefix, { from, signal } = {}) {
-    const start = from === undefined ? "" : `&from=${checkRevision("from", from)}`;
+    // Only a watch that starts now needs a quorum to begin. Later polls wait through outages.
+    const start = from === undefined ? "" : `&from=${checkRevision("from", from)}&consistency=stale`;
     const first = await poll(this.#cluster, watchPath(prefix) + start, 0, signal);
     const closing = new AbortController();
     const changes = this.#follow(prefix, BigInt(from ?? 0), first, closing.signal, signal);

@@ -165,6 +165,16 @@ describe("a watch", { concurrency: true }, () => {
     );
   });
 
+  it("begins at a given revision without a quorum", async (t) => {
+    const node = await fakeNode(t, ({ query }) =>
+      query.get("consistency") === "stale" ? page(5) : problem(503, "no-quorum"),
+    );
+    const watch = await clientOf(t, [node], { timeout: 1000 }).keys.watch("k", { from: 6 });
+    node.handle = () => page(6, { type: "delete", key: "k" });
+    assert.equal((await collect(watch, 1))[0].revision, 6n);
+    assert.equal(node.requests[1].query.get("consistency"), null);
+  });
+
   it("ends at another log, but not at a node that names none", async (t) => {
     const replies = [
       { ...page(5), headers: { "Parley-Log": "former" } },

@@ -125,10 +125,17 @@ def test_a_watch_ends_at_another_log(node, client):
     node.script(former, changes(5, "a"), new)
     watch = client.keys.watch("", start=5)
     assert next(watch).key == "a"
-    assert node.requests[0].path.endswith("wait=0s")
+    assert node.requests[0].path.endswith("wait=0s&consistency=stale")
     with pytest.raises(parley.ParleyError) as raised:
         next(watch)
     assert raised.value.type == "compacted"
+
+
+def test_a_watch_waits_through_a_loss_of_the_quorum(node):
+    polls = iter([changes(4), changes(5, "a")])
+    node.respond = lambda request: next(polls) if "consistency=stale" in request.path else problem(503, "no-quorum")
+    with parley.Client(node.url, timeout=2) as client:
+        assert next(client.keys.watch("", start=5)).key == "a"
 
 
 def test_a_watch_leaves_a_node_that_is_cut_off(node, other):

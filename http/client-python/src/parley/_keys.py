@@ -62,7 +62,8 @@ class Watch:
                     return self._pending.popleft()
                 # The first poll returns at once, so that the watch knows its log before the cluster can be replaced.
                 hold = 0 if self._log is None else _WATCH_WAIT
-                self._poll(f"&from={self._next}&wait={hold}s", hold)
+                # The poll is stale, so that the watch waits through a loss of the quorum instead of failing.
+                self._poll(f"&from={self._next}&wait={hold}s&consistency=stale", hold)
                 if hold and not self._pending and len(self._cluster.nodes) > 1:
                     # A node that is cut off from the cluster still serves watches. This request moves away from it.
                     with contextlib.suppress(ParleyError):

@@ -143,11 +143,6 @@ answer headers:
   (Preference-Applied): [text, The wait time that the node accepted from the Prefer header]
   (Retry-After): [integer, How many seconds to wait before a retry]
 
-# Names under which a release described a schema. Programs that use a generated client may still refer to them.
-former names:
-  NewChatMessage: ChatMessageToSend
-  NewToken: IssuedToken
-
 schemas:
   NumberOrText: integer or text
   Problem: {type: text, title: text, status: integer, detail: text, (outcome): text, (field): text, request_id: text, node: text, "*": json}

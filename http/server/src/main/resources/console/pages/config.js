@@ -7,16 +7,10 @@ import { reviews } from './config/reviews.js';
 import { rollouts } from './config/rollouts.js';
 import { schemas } from './config/schemas.js';
 import { values } from './config/values.js';
-import { replacementOf } from './services/links.js';
 
 const VIEWS = { values, reviews, rollouts, protections, schemas };
 
 export function open({ root, entry: { title, view = 'values' }, params, signal, go }) {
-  const replacement = replacementOf(params);
-  if (replacement) {
-    location.replace(replacement);
-    return null;
-  }
   const place = h('div.view');
   const actions = h('span.actions');
   root.append(heading(title, actions), place);

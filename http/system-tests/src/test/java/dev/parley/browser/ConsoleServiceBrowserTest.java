@@ -79,7 +79,7 @@ final class ConsoleServiceBrowserTest {
         theListLeadsToTheInstanceThatIsBehind();
         environmentsAreSideBySide();
         aReleaseIsFoundAndUndone(release);
-        linksOfEarlierReleasesWork();
+        aLinkToAnUnknownServiceSaysSo();
         aSilentNodeDelaysOnlyTheInstances();
         aLongValueIsReachedByKeyboard();
         aStoppedRolloutIsOneLineAndCanBeDismissed();
@@ -129,10 +129,8 @@ final class ConsoleServiceBrowserTest {
                 .containsText(Pattern.compile("Undo revision " + revision + ".*dev"));
     }
 
-    private void linksOfEarlierReleasesWork() {
-        visit("config?view=compare&left=orders/_base/&right=orders/staging/");
-        assertThat(rows("Values by environment")).hasCount(2);
-        visit("config?app=billing&profile=staging");
+    private void aLinkToAnUnknownServiceSaysSo() {
+        visit("services?service=billing&show=staging");
         assertThat(page.getByRole(AriaRole.MAIN)).containsText("no service named “billing” that you may read");
     }
 

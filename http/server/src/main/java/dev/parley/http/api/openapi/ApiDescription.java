@@ -98,10 +98,6 @@ final class ApiDescription {
         for (ProblemType type : ProblemType.values()) {
             types.add(ProblemType.URN + type.typeName());
         }
-        // In Go, a type NewToken would clash with the constructor of Token.
-        shared.path("former names")
-                .forEachEntry(
-                        (former, current) -> all.set(former, schemas.of(current).put("x-go-name", former + "Schema")));
         components.set("schemas", all);
         ObjectNode parameters = components.putObject("parameters");
         shared.get("parameters").properties().forEach(each -> parameters.set(each.getKey(), query(each.getKey())));

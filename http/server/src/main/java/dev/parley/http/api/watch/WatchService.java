@@ -88,7 +88,7 @@ public record WatchService(
         ReadLevel level = ReadLevel.of(params);
         if (wait.isPresent()) {
             Runnable confirm = () -> {
-                if (!level.stale() && !ReleasedPolls.includes(request)) {
+                if (!level.stale()) {
                     level.open(replica).close();
                 }
             };

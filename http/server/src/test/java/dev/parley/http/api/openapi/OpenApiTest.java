@@ -159,15 +159,6 @@ class OpenApiTest {
     }
 
     @Test
-    void aRenamedSchemaKeepsItsFormerNameAsAnAlias() {
-        Map.of("NewToken", "IssuedToken", "NewChatMessage", "ChatMessageToSend").forEach((former, current) -> {
-            JsonNode alias = document.at("/components/schemas/" + former);
-            assertEquals(ShortSchemas.REFERENCE + current, alias.path("$ref").asText());
-            assertEquals(former + "Schema", alias.path("x-go-name").asText());
-        });
-    }
-
-    @Test
     void theFirstServerIsTheAddressThatTheClientUsed() {
         assertTrue(document.at("/servers/0/url").asText().matches("http://(localhost|127.0.0.1)(:\\d+)?"));
         JsonNode proxied =

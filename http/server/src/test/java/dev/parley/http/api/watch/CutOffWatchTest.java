@@ -12,7 +12,6 @@ import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -80,6 +79,7 @@ class CutOffWatchTest {
         server.put("/v1/kv/k", "1");
         replica.isCutOff = true;
         assertEquals(200, server.get("/v1/watch?key=k&from=1&wait=0s", POLL).status());
+        assertEquals(503, server.get("/v1/watch?prefix=k&from=2&wait=0ms", POLL).status());
         for (String path : List.of("/v1/watch?key=k", "/v1/config-watch?path=k", "/v1/ledgers/l/watch?key=k")) {
             assertEquals(503, server.get(path + "&from=2&wait=0s", POLL).status());
             assertEquals(
@@ -94,33 +94,6 @@ class CutOffWatchTest {
         replica.isCutOff = fails;
         replica.beforeLinearizableRead = () -> server.put("/v1/kv/k", "late");
         assertTrue(server.get("/v1/watch?key=k&from=1&wait=0s", POLL).body().contains("\"late\""));
-    }
-
-    @Test
-    void releasedClientsThatWouldGiveUpKeepTheirEmptyResponses() {
-        replica.isCutOff = true;
-        Map.of(
-                        "/v1/watch?prefix=a%2F&base64&from=1&wait=4s", "Parley-Client: web",
-                        "/v1/watch?prefix=a%2F&from=1&wait=0ms", "Accept-Language: *",
-                        "/v1/watch?key=a&prev&wait=30s&from=1", "User-Agent: Java/21",
-                        "/v1/config-watch?prefix=a&client=web&prev&wait=30s&from=1", "User-Agent: Java/21")
-                .forEach((target, header) -> {
-                    assertEquals(200, statusAfterWait(target, header), target);
-                    assertEquals(503, statusAfterWait(target + "&consistency=linearizable", header), target);
-                });
-        assertEquals(503, statusAfterWait("/v1/watch?key=a&prev&wait=30s&from=1", "User-Agent: curl/8"));
-    }
-
-    private int statusAfterWait(String target, String header) {
-        String request = "GET %s HTTP/1.1\r\nHost: localhost\r\n%s\r\n%s\r\n\r\n".formatted(target, POLL, header);
-        var reply = CompletableFuture.supplyAsync(() -> server.raw(request), Thread::startVirtualThread);
-        await().atMost(Duration.ofMinutes(1)).until(() -> {
-            if (server.get("/v1/watches").body().contains("long-poll")) {
-                nanos.addAndGet(Duration.ofSeconds(30).toNanos());
-            }
-            return reply.isDone();
-        });
-        return reply.join().status();
     }
 
     private final class SocketWatcher implements WebSocket.Listener, AutoCloseable {
