@@ -1,9 +1,11 @@
 package dev.parley.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
+import dev.parley.client.instance.PollReply;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +44,17 @@ class BindingVerdictsTest {
                 requests.add(request);
             }
             FakeNode.of(304, "").to(exchange);
+        }
+    }
+
+    @Test
+    void theValuesOfANodeThatIgnoresVerdictsAreRefused() {
+        try (FakeNode node = FakeNode.start(FakeNode.of(200, "{\"revision\":2,\"layers\":[]}"))) {
+            var orders = ParleyClient.of(node.url()).app("orders");
+
+            var refusal = assertThrows(ParleyException.class, () -> orders.bind("db/main/", Pool.class));
+
+            assertEquals(PollReply.NODE_TOO_OLD, refusal.getMessage());
         }
     }
 

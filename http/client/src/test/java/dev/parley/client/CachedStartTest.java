@@ -44,6 +44,7 @@ class CachedStartTest {
 
     private static void serve(HttpExchange exchange) throws IOException {
         String target = exchange.getRequestURI().toString();
+        exchange.getResponseHeaders().set("Parley-Stable", "true");
         Answer served = FakeNode.of(
                 200, target.contains("as=tree") ? "{\"db\":{\"size\":5}}" : "{\"revision\":2,\"layers\":[]}");
         if (exchange.getRequestHeaders().containsKey("If-None-Match")) {

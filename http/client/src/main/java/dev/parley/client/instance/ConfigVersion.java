@@ -46,10 +46,6 @@ public final class ConfigVersion {
         this.rollouts = rollouts;
     }
 
-    public Origin origin() {
-        return origin;
-    }
-
     /** Whether the values contain nothing of an unfinished roll-out, and may therefore be cached. */
     public boolean isStable() {
         return isStable;

@@ -137,7 +137,7 @@ class InstanceSessionTest {
         session.rejected(offered(), "failed");
 
         expect("rejected #8");
-        assertEquals(Origin.SUBSTITUTE, offered().origin());
+        assertEquals(Origin.SUBSTITUTE, offered().origin);
         assertTrue(requests.stream().allMatch("rejected #8"::equals), requests::toString);
     }
 
