@@ -76,7 +76,7 @@ final class WrongGuessesTest {
         kv get a -x                      | unknown flag -x; if it is a value
         config explain --service orders  | give <service> as an argument
         config get --environment prod    | use --env
-        config get --profle prod         | did you mean --env?
+        config get --servce cart         | did you mean --service?
         run orders server -p 80          | unknown flag -p; if it is the program's flag
         kv put a 1 EX 30                 | --ttl 30s
         kv put a two words               | in quotes
@@ -100,7 +100,7 @@ final class WrongGuessesTest {
         user put blue --password x       | PUT /v1/access/users/<user>
         user release red locks           | to free the user's locks, release leases
         lock list                        | did you mean parley locks list?
-        ap                               | did you mean service?
+        servce                           | did you mean service?
         """)
     void anUnknownWordPointsOnward(String line, String advice) {
         Run run = run(line, StreamKind.OTHER);

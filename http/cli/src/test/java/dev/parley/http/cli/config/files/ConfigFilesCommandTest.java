@@ -223,7 +223,7 @@ final class ConfigFilesCommandTest {
         Files.createDirectory(directory.resolve("live"));
         Files.createDirectory(directory.resolve("qa"));
         failsWithoutAChange(64, "--folders", "apply", write("live/a.yml", "k: 1"), write("qa/a.yml", "k: 2"));
-        succeeds("apply", directory.toString(), "--folders", "profile");
+        succeeds("apply", directory.toString(), "--folders", "env");
         assertEquals("{\"a/live/k\":1,\"a/qa/k\":2}", stored());
     }
 
