@@ -37,7 +37,7 @@
     <cron-utils.version>9.2.1</cron-utils.version>
     <curator.version>5.9.0</curator.version>
     <error-prone.version>2.54.0</error-prone.version>
-    <eclipse-collections.version>10.4.0</eclipse-collections.version>
+    <eclipse-collections.version>13.0.0</eclipse-collections.version>
     <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>2.23.1</jackson.version>
@@ -55,7 +55,7 @@
     <mapdb.version>3.1.0</mapdb.version>
     <metrics.version>4.2.40</metrics.version>
     <netty.version>4.1.142.Final</netty.version>
-    <nimbus.version>10.11.2</nimbus.version>
+    <nimbus.version>11.0</nimbus.version>
     <nullaway.version>0.14.4</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
     <playwright.version>1.66.1</playwright.version>
@@ -136,7 +136,10 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- ZooKeeper is built for Netty 4.1. -->
+      <!--
+        ZooKeeper is built for Netty 4.1. Netty 4.2 verifies host names even where ZooKeeper is told not to, so a node can no longer connect
+        to its own server with TLS (ZooKeeperTlsTest). Only a property that weakens Netty's default for the whole JVM would avoid that.
+      -->
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
@@ -314,7 +317,10 @@
         <artifactId>lz4-java</artifactId>
         <version>${lz4.version}</version>
       </dependency>
-      <!-- MapDB asks for ranges of these; a range is resolved anew on every machine. -->
+      <!--
+        MapDB asks for ranges of these; a range is resolved anew on every machine. Its range for Eclipse Collections ends below 11, but
+        the format of its files does not depend on that library (ReleasedLogTailTest).
+      -->
       <dependency>
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
@@ -596,6 +602,10 @@
                     <exclude>commons-logging:commons-logging</exclude>
                     <exclude>org.slf4j:slf4j-simple</exclude>
                   </excludes>
+                  <!-- Spring logs through this library. The starter only compiles against Spring, and ships none of it. -->
+                  <includes>
+                    <include>commons-logging:commons-logging:*:jar:provided</include>
+                  </includes>
                 </bannedDependencies>
               </rules>
             </configuration>

@@ -31,7 +31,7 @@
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-okhttp</artifactId>
-      <version>1.84.0</version>
+      <version>1.86.0</version>
       <optional>true</optional>
       <exclusions>
         <!-- This is metadata for Kotlin's compiler. -->
