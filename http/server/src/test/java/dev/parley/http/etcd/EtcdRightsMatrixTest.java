@@ -53,8 +53,6 @@ final class EtcdRightsMatrixTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final TestServer server = TestServer.start();
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Map<String, EtcdCall> calls = new TreeMap<>();
     private int names;
 
@@ -72,7 +70,6 @@ final class EtcdRightsMatrixTest {
 
     @AfterEach
     void close() {
-        http.shutdownNow();
         server.close();
     }
 
@@ -121,8 +118,10 @@ final class EtcdRightsMatrixTest {
         matrix.done("root", "PUT /v1/kv/app/e/2 leads");
         matrix.done("root", "PUT /v1/kv//2 leads"); // in the election without a name
         List<String> wrong = new ArrayList<>();
-        // Those with a wrong token come last, because their address is then held back.
+        // The node closes a gRPC connection that has shown no valid token for ten seconds, so the users come first.
         List<String> clients = new ArrayList<>(RightsMatrix.CLIENTS);
+        clients.add(clients.remove(clients.indexOf("anonymous")));
+        // Those with a wrong token come last, because their address is then held back.
         clients.add(clients.remove(clients.indexOf("wrong_token")));
         for (String client : clients) {
             matrix.prepareFor(client);
@@ -184,6 +183,9 @@ final class EtcdRightsMatrixTest {
         if (!token.isEmpty()) {
             request.header("Authorization", token);
         }
+        // A reused connection without a valid token could be closed just as the request is sent.
+        HttpClient http =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
         CompletableFuture<HttpResponse<InputStream>> answer =
                 http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofInputStream());
         try {
@@ -204,6 +206,8 @@ final class EtcdRightsMatrixTest {
                     : ofFailure(first.path("code").asInt(), error.asText());
         } catch (TimeoutException nothing) {
             return "silent";
+        } finally {
+            http.shutdownNow();
         }
     }
 

@@ -28,8 +28,13 @@ public record HttpReply(int status, List<String> headers, byte[] bytes) {
         if (status == 100) {
             return read(in, head);
         }
-        boolean bodiless = head || status == 101 || status == 204 || status == 304;
-        return bodiless ? reply : new HttpReply(status, headers, reply.body(in));
+        return head ? reply : reply.withBodyFrom(in);
+    }
+
+    /** Completes a reply of which only the head was read. */
+    public HttpReply withBodyFrom(InputStream in) throws IOException {
+        boolean bodiless = status == 101 || status == 204 || status == 304;
+        return bodiless ? this : new HttpReply(status, headers, body(in));
     }
 
     private byte[] body(InputStream in) throws IOException {

@@ -295,8 +295,8 @@ final class EnforcedRightsTest {
         assertTrue(history.contains("\"author\":\"ann\""), history);
     }
 
-    /** Sent from an address of its own. */
-    private static HttpResponse<String> from(HttpClient client, int port, String path, String proof, String body)
+    /** Uses a new connection, because the node closes one that has shown no valid credentials for ten seconds. */
+    private static HttpResponse<String> from(InetAddress address, int port, String path, String proof, String body)
             throws Exception {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path));
         if (!proof.isEmpty()) {
@@ -305,7 +305,9 @@ final class EnforcedRightsTest {
         if (!body.isEmpty()) {
             request.POST(HttpRequest.BodyPublishers.ofString(body));
         }
-        return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        try (HttpClient client = HttpClient.newBuilder().localAddress(address).build()) {
+            return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        }
     }
 
     private static String basic(String user, String password) {
@@ -316,9 +318,7 @@ final class EnforcedRightsTest {
     @Tag("extended") // macOS has no address 127.0.0.2.
     void aHundredWrongPasswordsGive429AndOthersNoticeNothing() throws Exception {
         server.put("/v1/access/users/eve", "{\"roles\":[\"app\"],\"password\":\"right\"}", root);
-        HttpClient guesser = HttpClient.newBuilder()
-                .localAddress(InetAddress.getByName("127.0.0.2"))
-                .build();
+        InetAddress guesser = InetAddress.getByName("127.0.0.2");
         Map<Integer, Integer> statuses = new TreeMap<>();
         for (int i = 0; i < 100; i++) {
             HttpResponse<String> answer =

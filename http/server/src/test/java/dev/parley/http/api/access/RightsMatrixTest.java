@@ -3,15 +3,14 @@ package dev.parley.http.api.access;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.parley.http.api.access.RightsMatrix.Row;
+import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.ProcessNode;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.turns.LockedWaitCheck;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -91,8 +90,6 @@ final class RightsMatrixTest {
     private static final List<String> WITHOUT_REVISION =
             List.of("/v1/groups/app", "/v1/chat/rooms/app/messages", "/v1/channels/app/messages");
 
-    private final HttpClient http = HttpClient.newHttpClient();
-
     /** What stands for the placeholder of a path, by how the path begins; otherwise app does. */
     private final Map<String, String> names = new HashMap<>(Map.of("/v1/members/", "n9", "/v1/hooks/", "h1"));
 
@@ -109,7 +106,6 @@ final class RightsMatrixTest {
 
     @AfterEach
     void close() {
-        http.shutdownNow();
         node.close();
     }
 
@@ -262,26 +258,24 @@ final class RightsMatrixTest {
         return QUERIES.containsKey(name(row)) ? path + "?" + QUERIES.get(name(row)) : path;
     }
 
-    private Got send(Row row, String client) throws Exception {
-        var request = HttpRequest.newBuilder(
-                URI.create("http://127.0.0.1:" + node.server().port() + target(row)));
-        if (!matrix.token(client).isEmpty()) {
-            request.header("Authorization", "Bearer " + matrix.token(client));
-        }
+    /** Uses a new connection, because the node closes one that has shown no valid token for ten seconds, even between two requests. */
+    private Got send(Row row, String client) throws IOException {
         String method = row.fields().get(0);
-        request.method(
-                method,
-                method.equals("GET") || method.equals("DELETE")
-                        ? HttpRequest.BodyPublishers.noBody()
-                        : HttpRequest.BodyPublishers.ofString(BODIES.getOrDefault(name(row), "{}")
-                                .replace("<rollout>", names.getOrDefault("/v1/config-rollouts/", "1"))
-                                .replace('\'', '"')));
-        HttpResponse<InputStream> answer = http.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
-        try (InputStream body = answer.body()) {
-            boolean neverEnds =
-                    answer.headers().firstValue("Content-Type").orElse("").startsWith("text/event-stream");
-            return new Got(
-                    answer.statusCode(), neverEnds ? "" : new String(body.readAllBytes(), StandardCharsets.UTF_8));
+        String body = method.equals("GET") || method.equals("DELETE")
+                ? ""
+                : BODIES.getOrDefault(name(row), "{}")
+                        .replace("<rollout>", names.getOrDefault("/v1/config-rollouts/", "1"))
+                        .replace('\'', '"');
+        String token = matrix.token(client);
+        String request = method + " " + target(row) + " HTTP/1.1\r\nHost: localhost\r\n"
+                + (token.isEmpty() ? "" : "Authorization: Bearer " + token + "\r\n")
+                + "Content-Length: " + body.length() + "\r\n\r\n" + body;
+        try (Socket socket = node.server().connect()) {
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+            InputStream in = new BufferedInputStream(socket.getInputStream());
+            HttpReply head = HttpReply.read(in, true);
+            boolean neverEnds = head.header("Content-Type").orElse("").startsWith("text/event-stream");
+            return new Got(head.status(), neverEnds ? "" : head.withBodyFrom(in).body());
         }
     }
 }
