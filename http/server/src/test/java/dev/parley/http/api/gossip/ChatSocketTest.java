@@ -14,6 +14,7 @@ import dev.parley.coordination.gossip.group.Groups;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.replica.SingleNode;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
@@ -283,15 +284,18 @@ class ChatSocketTest {
 
     @Test
     @DisplayName("who sends too fast or too much is let go with the code that says so")
-    void whoSendsTooFastOrTooMuchIsLetGo() {
-        try (Client fast = client("e", "")) {
-            for (int i = 0; i < 200 && !fast.socket.isOutputClosed(); i++) {
-                try {
-                    fast.send("x");
-                } catch (java.util.concurrent.CompletionException closed) {
-                    break;
-                }
+    void whoSendsTooFastOrTooMuchIsLetGo() throws InterruptedException {
+        // The node's clock stands still, because a slow disk would otherwise keep the client below the limit.
+        try (SingleNode node = SingleNode.start();
+                TestServer frozen = TestServer.start(node.replica(), () -> 0);
+                Client fast = new Client(frozen, "e", "")) {
+            for (int i = 0; i < 60; i++) {
+                fast.send("x");
             }
+            for (int i = 0; i < 60; i++) {
+                fast.next("ack");
+            }
+            fast.send("x");
             assertEquals(4029, fast.closeCode());
         }
         try (Client large = client("e", "")) {
