@@ -19,11 +19,12 @@ import java.util.regex.Pattern;
  * @param parameterNames the route's path parameters, in their order
  */
 public record AuditAction(String phrase, List<String> parameterNames) {
+    private static final Pattern PHRASE = Pattern.compile("[a-z]+ .+");
     private static final Pattern PLACEHOLDER = Pattern.compile("<([a-z]+)>");
     private static final Pattern PART = Pattern.compile("\\[([^<\\]]*)<([a-z]+)>([^\\]]*)]|<([a-z]+)>");
 
     public AuditAction {
-        if (!phrase.matches("[a-z]+ .+")) {
+        if (!PHRASE.matcher(phrase).matches()) {
             throw new IllegalArgumentException("\"" + phrase + "\" must be a verb in lower case and its object");
         }
         for (MatchResult found : PLACEHOLDER.matcher(phrase).results().toList()) {

@@ -2,6 +2,7 @@ package dev.parley.http.server;
 
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.message.Request;
+import io.javalin.http.HandlerType;
 import io.javalin.http.Header;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
@@ -11,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A request as Javalin sees it. It differs from the servlet request wherever Javalin would otherwise change what the API means. */
 final class JavalinRequest extends HttpServletRequestWrapper {
-    /** Stands for every method that no route serves. Javalin would take a method named {@code BEFORE} for a stage of its own. */
-    static final String UNSUPPORTED_METHOD = "TRACE";
+    /** Stands for every method, so that Javalin matches by the path alone. Handlers find the real one in the {@link ApiRequest}. */
+    static final HandlerType METHOD = HandlerType.POST;
 
     /** Headers that Javalin would act on by itself. Handlers still find them in the {@link ApiRequest}. */
     private static final List<String> HIDDEN_HEADERS = List.of(
@@ -48,7 +49,7 @@ final class JavalinRequest extends HttpServletRequestWrapper {
 
     @Override
     public String getMethod() {
-        return RequestDispatcher.METHODS.contains(request.method()) ? request.method() : UNSUPPORTED_METHOD;
+        return METHOD.name();
     }
 
     /**

@@ -12,7 +12,6 @@ import io.javalin.config.JavalinConfig;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.Handler;
-import io.javalin.http.HandlerType;
 import io.javalin.http.NotFoundResponse;
 import io.javalin.http.servlet.JavalinServletContext;
 import io.javalin.router.Endpoint;
@@ -28,7 +27,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.eclipse.jetty.ee10.servlet.ServletContextHandler;
 import org.eclipse.jetty.ee10.servlet.ServletContextResponse;
 import org.eclipse.jetty.server.Response;
@@ -45,11 +43,6 @@ import org.slf4j.LoggerFactory;
 final class JavalinRoutes {
     private static final Logger LOG = LoggerFactory.getLogger(JavalinRoutes.class);
     private static final String EXCHANGE = Exchange.class.getName();
-
-    private static final List<HandlerType> METHODS = Stream.concat(
-                    RequestDispatcher.METHODS.stream(), Stream.of(JavalinRequest.UNSUPPORTED_METHOD))
-            .map(HandlerType::findOrDefault)
-            .toList();
 
     /** Javalin allocates this buffer for every response. Jetty joins the pieces again before it writes to the socket. */
     private static final int COPY_BUFFER_BYTES = 2 << 10;
@@ -94,20 +87,24 @@ final class JavalinRoutes {
     }
 
     /**
-     * Adds an endpoint for every method, including those that the route refuses. The path alone must select the route, or else
-     * {@code GET /v1/processes/a:stop} would read a process named {@code a:stop} instead of being refused with 405.
+     * Adds one endpoint for all methods, including those that the route refuses. The path alone must select the route, or else
+     * {@code GET /v1/processes/a:stop} would read a process named {@code a:stop} instead of being refused with 405. An endpoint for each
+     * method would make Javalin compile every path seven times, which slows the start of a node.
      */
     private static void add(RoutesConfig javalin, Route route) {
-        for (HandlerType method : METHODS) {
-            Handler handler = route.handlers().get(method.name()) instanceof Handling.Ordinary(var resource)
-                    ? ctx -> exchange(ctx).respond(resource.handle(ctx))
-                    : ctx -> exchange(ctx).respondToOtherMethod();
-            for (String path : pathsOf(route)) {
-                javalin.addEndpoint(Endpoint.create(method, path)
-                        .addMetadata(new Roles(Set.of(route.rights())))
-                        .addMetadata(route)
-                        .handler(handler));
-            }
+        for (String path : pathsOf(route)) {
+            javalin.addEndpoint(Endpoint.create(JavalinRequest.METHOD, path)
+                    .addMetadata(new Roles(Set.of(route.rights())))
+                    .addMetadata(route)
+                    .handler(ctx -> serve(route, ctx)));
+        }
+    }
+
+    private static void serve(Route route, Context ctx) {
+        if (route.handlers().get(ApiRequest.of(ctx).method()) instanceof Handling.Ordinary(var resource)) {
+            exchange(ctx).respond(resource.handle(ctx));
+        } else {
+            exchange(ctx).respondToOtherMethod();
         }
     }
 

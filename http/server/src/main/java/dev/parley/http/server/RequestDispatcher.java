@@ -52,7 +52,7 @@ final class RequestDispatcher {
     private static final Logger LOG = LoggerFactory.getLogger(RequestDispatcher.class);
 
     /** The methods that a route can support. */
-    static final Set<String> METHODS = Set.of("GET", "HEAD", "PUT", "POST", "DELETE", "OPTIONS");
+    private static final Set<String> METHODS = Set.of("GET", "HEAD", "PUT", "POST", "DELETE", "OPTIONS");
 
     private static final Request.ClientGone RIGHT_WITHDRAWN =
             new Request.ClientGone(new IOException("a permission that the response needs was revoked"));
