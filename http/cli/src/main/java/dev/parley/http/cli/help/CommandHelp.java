@@ -167,7 +167,7 @@ public final class CommandHelp {
     private static Optional<CommandLine> find(CommandLine root, List<String> names) {
         Optional<CommandLine> found = Optional.of(root);
         for (String name : names) {
-            found = found.map(command -> command.getSubcommands().get(name));
+            found = found.map(command -> command.getCommandSpec().subcommands().get(name));
         }
         return found;
     }
