@@ -1,5 +1,11 @@
 package dev.parley.architecture;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -97,23 +103,20 @@ class ArchitectureTest {
 
     @Test
     void theStoreKnowsNeitherZooKeeperNorHttpNorJson() {
-        holds(noClasses()
+        holds(classes()
                 .that()
                 .resideInAPackage(STORE)
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(together(ZOOKEEPER, WEB, new String[] {JACKSON, "picocli..", COORDINATION, HTTP})));
+                .should(new NoDependencyOn(resideInAnyPackage(
+                        together(ZOOKEEPER, WEB, new String[] {JACKSON, "picocli..", COORDINATION, HTTP})))));
     }
 
     @Test
     void coordinationDoesNotKnowHttp() {
-        holds(noClasses()
+        holds(classes()
                 .that()
                 .resideInAPackage(COORDINATION)
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(
-                        "io.javalin..", "org.eclipse.jetty.server..", "jakarta.servlet..", "picocli..", HTTP));
+                .should(new NoDependencyOn(resideInAnyPackage(
+                        "io.javalin..", "org.eclipse.jetty.server..", "jakarta.servlet..", "picocli..", HTTP))));
     }
 
     @Test
@@ -123,43 +126,36 @@ class ArchitectureTest {
 
     @Test
     void onlyTheServerAndOutgoingPostsImportJettyAndServlets() {
-        holds(noClasses()
+        holds(classes()
                 .that()
                 .resideOutsideOfPackages("dev.parley.http.server..", "dev.parley.coordination.outgoing..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("org.eclipse.jetty..", "jakarta.servlet.."));
+                .should(new NoDependencyOn(resideInAnyPackage("org.eclipse.jetty..", "jakarta.servlet.."))));
     }
 
     @Test
     void onlyTheServerAndTheApiImportJavalin() {
-        holds(noClasses()
+        holds(classes()
                 .that()
                 .resideOutsideOfPackages("dev.parley.http.server..", "dev.parley.http.api..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage("io.javalin.."));
+                .should(new NoDependencyOn(resideInAPackage("io.javalin.."))));
     }
 
     @Test
     void parleysApiDoesNotKnowEtcds() {
-        holds(noClasses()
+        holds(classes()
                 .that()
                 .resideInAPackage("dev.parley.http.api..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage("dev.parley.http.etcd.."));
+                .should(new NoDependencyOn(resideInAPackage("dev.parley.http.etcd.."))));
     }
 
     /** What a request and an answer are does not depend on what they are about. */
     @Test
     void messagesKnowNoResourceAndNoReplica() {
-        holds(noClasses()
+        holds(classes()
                 .that()
                 .resideInAPackage("dev.parley.http.message..")
-                .should()
-                .dependOnClassesThat(JavaClass.Predicates.resideInAPackage("dev.parley..")
-                        .and(JavaClass.Predicates.resideOutsideOfPackages(
+                .should(new NoDependencyOn(resideInAPackage("dev.parley..")
+                        .and(resideOutsideOfPackages(
                                 "dev.parley.http.message..",
                                 "dev.parley.http",
                                 "dev.parley.coordination.json..",
@@ -167,19 +163,18 @@ class ArchitectureTest {
                                 "dev.parley.store.memory..",
                                 "dev.parley.store.turns..",
                                 "dev.parley.store.data..",
-                                "dev.parley.store.command.."))));
+                                "dev.parley.store.command..")))));
     }
 
     /** How an outcome looks does not depend on who asked. */
     @Test
     void answersKnowNoRequestAndNoResource() {
-        holds(noClasses()
+        holds(classes()
                 .that()
                 .resideInAPackage("dev.parley.http.api.answer..")
-                .should()
-                .dependOnClassesThat(JavaClass.Predicates.resideInAPackage("dev.parley.http.api..")
-                        .and(JavaClass.Predicates.resideOutsideOfPackage("dev.parley.http.api.answer.."))
-                        .or(JavaClass.Predicates.type(Request.class))));
+                .should(new NoDependencyOn(resideInAPackage("dev.parley.http.api..")
+                        .and(resideOutsideOfPackage("dev.parley.http.api.answer.."))
+                        .or(type(Request.class)))));
     }
 
     @Test
@@ -195,12 +190,11 @@ class ArchitectureTest {
     /** It starts with 16 MB and must not miss anything else. */
     @Test
     void theGuardOfProgramsNeedsNothingButTheJdk() {
-        holds(noClasses()
+        holds(classes()
                 .that()
                 .resideInAPackage("dev.parley.coordination.process.guard..")
-                .should()
-                .dependOnClassesThat(JavaClass.Predicates.resideOutsideOfPackages(
-                        "java..", "dev.parley.coordination.process.guard..", "org.jspecify..")));
+                .should(new NoDependencyOn(resideOutsideOfPackages(
+                        "java..", "dev.parley.coordination.process.guard..", "org.jspecify.."))));
     }
 
     @Test
@@ -226,12 +220,11 @@ class ArchitectureTest {
 
     @Test
     void theSharedCodeOfTheCommandLineDependsOnNoSubject() {
-        holds(noClasses()
+        holds(classes()
                 .that()
                 .resideInAPackage(CLI + ".shared..")
-                .should()
-                .dependOnClassesThat(JavaClass.Predicates.resideInAPackage(CLI + "..")
-                        .and(JavaClass.Predicates.resideOutsideOfPackage(CLI + ".shared.."))));
+                .should(new NoDependencyOn(
+                        resideInAPackage(CLI + "..").and(resideOutsideOfPackage(CLI + ".shared..")))));
     }
 
     @Test
@@ -256,35 +249,26 @@ class ArchitectureTest {
     /** Every node must reach the same state from the same entries, and the simulator runs this very code. */
     @Test
     void thePureCoreDoesNoInputOrOutputAndHasNoThreads() {
-        holds(noClasses()
+        holds(classes()
                 .that()
                 .resideInAnyPackage(PURE)
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(
+                .should(new NoDependencyOn(resideInAnyPackage(
                         "java.io..",
                         "java.net..",
                         "java.nio.file..",
                         "java.nio.channels..",
                         "java.util.concurrent..",
-                        "org.slf4j.."));
-        holds(noClasses()
-                .that()
-                .resideInAnyPackage(PURE)
-                .should()
-                .dependOnClassesThat()
-                .areAssignableTo(Thread.class));
+                        "org.slf4j.."))));
+        holds(classes().that().resideInAnyPackage(PURE).should(new NoDependencyOn(assignableTo(Thread.class))));
     }
 
     @Test
     void thePureCoreImportsNothingFromTheRest() {
         for (String pure : PURE) {
-            holds(noClasses()
+            holds(classes()
                     .that()
                     .resideInAPackage(pure)
-                    .should()
-                    .dependOnClassesThat(JavaClass.Predicates.resideInAPackage("dev.parley..")
-                            .and(JavaClass.Predicates.resideOutsideOfPackages(PURE)))
+                    .should(new NoDependencyOn(resideInAPackage("dev.parley..").and(resideOutsideOfPackages(PURE))))
                     .allowEmptyShould(true));
         }
     }
@@ -292,12 +276,11 @@ class ArchitectureTest {
     /** Clients that check proofs in Java copy this package. */
     @Test
     void theTreeImportsNothingElseOfOurs() {
-        holds(noClasses()
+        holds(classes()
                 .that()
                 .resideInAPackage("dev.parley.store.merkle..")
-                .should()
-                .dependOnClassesThat(JavaClass.Predicates.resideInAPackage("dev.parley..")
-                        .and(JavaClass.Predicates.resideOutsideOfPackage("dev.parley.store.merkle.."))));
+                .should(new NoDependencyOn(
+                        resideInAPackage("dev.parley..").and(resideOutsideOfPackage("dev.parley.store.merkle..")))));
     }
 
     @Test
@@ -308,23 +291,20 @@ class ArchitectureTest {
     /** Programs of users contain it. */
     @Test
     void theClientNeedsNothingButTheJdkAndJackson() {
-        holds(noClasses()
+        holds(classes()
                 .that()
                 .resideInAPackage(CLIENT)
-                .should()
-                .dependOnClassesThat(JavaClass.Predicates.resideOutsideOfPackages(
-                        "java..", "javax..", CLIENT, JACKSON, "org.jspecify..")));
+                .should(new NoDependencyOn(
+                        resideOutsideOfPackages("java..", "javax..", CLIENT, JACKSON, "org.jspecify.."))));
     }
 
     @Test
     void theCommandLineSharesOnlyTwoPackagesWithTheClient() {
-        holds(noClasses()
+        holds(classes()
                 .that()
                 .resideInAPackage(CLI + "..")
-                .should()
-                .dependOnClassesThat(JavaClass.Predicates.resideInAPackage(CLIENT)
-                        .and(JavaClass.Predicates.resideOutsideOfPackages(
-                                "dev.parley.client.failover", "dev.parley.client.instance"))));
+                .should(new NoDependencyOn(resideInAPackage(CLIENT)
+                        .and(resideOutsideOfPackages("dev.parley.client.failover", "dev.parley.client.instance")))));
     }
 
     @Test
@@ -360,17 +340,19 @@ class ArchitectureTest {
         assertTrue(!report.contains("handedIn("), report);
     }
 
+    @Test
+    void aForbiddenDependencyIsFound() {
+        assertTrue(onlyIn("dev.parley.store.data..", "org.mapdb..")
+                .evaluate(production)
+                .hasViolation());
+    }
+
     private static ArchRule noClassOutside(String... shell) {
         return classes().that().resideOutsideOfPackages(shell).should(new NoAmbientCalls());
     }
 
     private static ArchRule onlyIn(String home, String... libraries) {
-        return noClasses()
-                .that()
-                .resideOutsideOfPackage(home)
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(libraries);
+        return classes().that().resideOutsideOfPackage(home).should(new NoDependencyOn(resideInAnyPackage(libraries)));
     }
 
     private static void holds(ArchRule rule) {
