@@ -1,11 +1,13 @@
 package dev.parley.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.fixture.ParleyProcess;
+import dev.parley.fixture.TestCluster;
 import dev.parley.http.TestPorts;
 import dev.parley.http.cli.Main;
 import dev.parley.http.cli.shared.terminal.ExitCode;
@@ -26,7 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,17 +64,11 @@ final class ConfigProcessTest {
         }
     }
 
-    private ParleyProcess cluster() {
-        var cluster = ParleyProcess.start(directory, "cluster", "--nodes", "3", "--port", Integer.toString(port));
-        cluster.awaitLine(line -> line.equals("ready"));
+    private void startThree(TestCluster cluster, Set<Integer> asProcesses) {
+        cluster.startFoundersWithProcesses(3, asProcesses);
         ParleyProcess.await(
                 "three members",
                 () -> send("GET", 0, "/v1/members", "").json().at("/members").size() == 3);
-        return cluster;
-    }
-
-    private static List<ProcessHandle> handles(ParleyProcess cluster) {
-        return cluster.children().flatMap(Optional::stream).toList();
     }
 
     @Test
@@ -80,8 +76,8 @@ final class ConfigProcessTest {
             + " a node that joins has the configuration before it is ready; one that starts without ZooKeeper"
             + " shows what it last knew, as stale, and takes nothing")
     void membersVoteAndAMinorityChangesNothing() throws IOException, InterruptedException {
-        int inDoubt = 101;
-        try (var cluster = cluster()) {
+        try (var cluster = TestCluster.atPort(port, directory)) {
+            startThree(cluster, Set.of(1, 2, 3));
             Reply all = send("PUT", 0, "/v1/config/a?quorum=all&applied=all&timeout=20s", "1");
             assertEquals(201, all.status(), all::toString);
             for (String node : List.of("n1", "n2", "n3")) {
@@ -101,9 +97,7 @@ final class ConfigProcessTest {
                 }
             }
             talkAboutItOnTheCommandLine();
-            List<ProcessHandle> nodes = handles(cluster);
-            nodes.get(2).destroyForcibly();
-            nodes.get(2).onExit().join();
+            cluster.kill(3);
             Reply two = send("PUT", 0, "/v1/config/a?timeout=20s", "100");
             assertEquals(200, two.status(), two::toString);
             Reply pending = send("PUT", 0, "/v1/config/a?applied=all&timeout=2s", "101");
@@ -112,19 +106,16 @@ final class ConfigProcessTest {
             Reply refused = send("PUT", 0, "/v1/config/a?quorum=all&timeout=1s", "102");
             assertEquals(503, refused.status(), refused::toString);
             assertEquals("not-applied", refused.json().get("outcome").asText());
-            nodes.get(1).destroyForcibly();
-            nodes.get(1).onExit().join();
+            cluster.kill(2);
             int status = send("PUT", 0, "/v1/config/a?timeout=2s", "103").status();
             assertTrue(status == 503 || status == 504, "a minority was answered " + status);
             assertEquals(
                     101,
                     send("GET", 0, "/v1/config/a?consistency=stale", "").json().asInt());
-            inDoubt = status == 504 ? 103 : 101;
-            nodes.getFirst().destroyForcibly();
-            cluster.awaitExit(Duration.ofSeconds(15));
-        }
-        try (var cluster = cluster()) {
-            assertTrue(cluster.isAlive());
+            int inDoubt = status == 504 ? 103 : 101;
+            cluster.kill(1);
+
+            startThree(cluster, Set.of(2));
             int value = send("GET", 0, "/v1/config/a", "").json().asInt();
             assertTrue(value == 101 || value == inDoubt, "what was not agreed on is nowhere, but found " + value);
             for (int node = 1; node < 3; node++) {
@@ -133,23 +124,23 @@ final class ConfigProcessTest {
             assertEquals(
                     200,
                     send("PUT", 1, "/v1/config/a?quorum=all&timeout=20s", "104").status());
-            aNodeThatJoinsHasTheConfigurationBeforeItIsReady();
+            aNodeThatJoinsHasTheConfigurationBeforeItIsReady(cluster);
+            cluster.kill(2);
         }
         aNodeWithoutAnybodyShowsWhatItLastKnew();
     }
 
-    private void aNodeThatJoinsHasTheConfigurationBeforeItIsReady() {
+    private void aNodeThatJoinsHasTheConfigurationBeforeItIsReady(TestCluster cluster) {
         assertEquals(
                 200, send("PUT", 0, "/v1/config/a?applied=all&timeout=20s", "7").status());
-        try (var fourth = ParleyProcess.joining(data(), port, 4)) {
-            ParleyProcess.awaitClosely("a ready fourth node", () -> {
-                boolean ready = send("GET", 3, "/readyz", "").status() == 200;
-                Reply known = send("GET", 3, "/v1/config/a?consistency=stale", "");
-                assertTrue(!ready || known.json().asInt() == 7, () -> "ready, and says " + known);
-                return ready;
-            });
-            assertTrue(fourth.isAlive());
-        }
+        cluster.start(4, cluster.joining(4, 1));
+        ParleyProcess.awaitClosely("a ready fourth node", () -> {
+            boolean ready = send("GET", 3, "/readyz", "").status() == 200;
+            Reply known = send("GET", 3, "/v1/config/a?consistency=stale", "");
+            assertTrue(!ready || known.json().asInt() == 7, () -> "ready, and says " + known);
+            return ready;
+        });
+        assertFalse(cluster.node(4).end().isDone());
         long known =
                 send("GET", 1, "/v1/status", "").json().get("applied_index").asLong();
         ParleyProcess.await(
@@ -162,7 +153,8 @@ final class ConfigProcessTest {
     }
 
     private void aNodeWithoutAnybodyShowsWhatItLastKnew() throws IOException, InterruptedException {
-        try (var alone = ParleyProcess.node(data(), 3, port, 2)) {
+        try (var alone = TestCluster.atPort(port, directory)) {
+            alone.start(2, alone.founding(2, 3));
             ParleyProcess.await(
                     "what it last knew",
                     () -> send("GET", 1, "/v1/config/a?consistency=stale", "").status() == 200);
@@ -179,12 +171,8 @@ final class ConfigProcessTest {
             Reply refused = send("PUT", 1, "/v1/config/a?timeout=1s", "8");
             assertEquals(503, refused.status(), refused::toString);
             assertEquals("not-applied", refused.json().get("outcome").asText());
-            assertTrue(alone.isAlive());
+            assertFalse(alone.node(2).end().isDone());
         }
-    }
-
-    private Path data() {
-        return directory.resolve("data/cluster");
     }
 
     private void talkAboutItOnTheCommandLine() {

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.parley.fixture.KvClient;
 import dev.parley.fixture.ParleyProcess;
+import dev.parley.fixture.TestCluster;
 import dev.parley.http.TestPorts;
 import dev.parley.http.cli.shared.client.Endpoint;
 import java.io.IOException;
@@ -34,11 +35,13 @@ final class ControlProcessTest {
     Path directory;
 
     private final KvClient client = new KvClient();
-    private final List<ParleyProcess> started = new ArrayList<>();
+    private final List<AutoCloseable> started = new ArrayList<>();
 
     @AfterEach
-    void close() {
-        started.forEach(ParleyProcess::close);
+    void close() throws Exception {
+        for (AutoCloseable one : started) {
+            one.close();
+        }
         client.close();
     }
 
@@ -99,8 +102,9 @@ final class ControlProcessTest {
     @DisplayName("one formation, one list, one order of events, and the last-but-one can die")
     void threeNodesFormOneClusterAndAgreeOnWhatHappened() throws IOException {
         int port = TestPorts.free(3);
-        var cluster = start("cluster", "--nodes", "3", "--port", Integer.toString(port));
-        cluster.awaitLine(line -> line.equals("ready"));
+        var cluster = TestCluster.atPort(port, directory);
+        started.add(cluster);
+        cluster.startFoundersWithProcesses(3, Set.of(3));
         for (int node = 0; node < 3; node++) {
             int at = port + node;
             ParleyProcess.await("three members at " + at, () -> ready(at).equals(Set.of("n1", "n2", "n3")));
@@ -121,14 +125,7 @@ final class ControlProcessTest {
         assertTrue(json(port, "/v1/leader").path("epoch").asLong()
                 > leader.path("epoch").asLong());
 
-        cluster.children().forEach(child -> {
-            String n3 = cluster.out().stream()
-                    .filter(line -> line.startsWith("n3 "))
-                    .findFirst()
-                    .orElseThrow();
-            child.filter(process -> n3.contains("pid=" + process.pid() + " "))
-                    .ifPresent(ProcessHandle::destroyForcibly);
-        });
+        cluster.kill(3);
         for (int node = 0; node < 2; node++) {
             int at = port + node;
             ParleyProcess.await("two members at " + at, () -> ready(at).equals(Set.of("n1", "n2")));
@@ -160,7 +157,8 @@ final class ControlProcessTest {
                         .count(),
                 events.toString());
         assertEquals("degraded", json(port, "/v1/health").path("status").asText());
-        assertTrue(Files.readAllLines(directory.resolve("data/cluster/n1/parley.log")).stream()
+        // The nodes in this JVM write to the log of the one that started last.
+        assertTrue(Files.readAllLines(cluster.data(2).resolve("parley.log")).stream()
                 .anyMatch(line -> line.contains("event=node_left") && line.contains("about=n3")));
     }
 

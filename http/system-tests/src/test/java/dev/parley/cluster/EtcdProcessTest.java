@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.fixture.ParleyProcess;
+import dev.parley.fixture.TestCluster;
 import dev.parley.http.TestPorts;
 import dev.parley.http.cli.bench.LocalEtcd;
+import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.cli.shared.client.Endpoint;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -40,9 +42,10 @@ final class EtcdProcessTest {
     }
 
     private void startParley() {
-        var dev = ParleyProcess.start(directory, "dev", "--port", Integer.toString(port), "--data", "parley");
-        started.add(dev);
-        dev.awaitLine(line -> line.startsWith("try"));
+        var cluster = TestCluster.atPort(port, directory);
+        started.add(cluster);
+        cluster.start(1, Map.of("data.directory", path("parley")));
+        cluster.awaitReady(1);
     }
 
     /** @param data below which the member has its directory */
@@ -133,10 +136,15 @@ final class EtcdProcessTest {
         return process;
     }
 
-    private static void assertEnds(int exitCode, String start, ParleyProcess process) {
-        assertEquals(exitCode, process.awaitExit(ParleyProcess.PATIENCE), () -> process.out() + " " + process.err());
-        List<String> said = exitCode == 0 ? process.out() : process.err();
-        assertTrue(said.getLast().startsWith(start), said::toString);
+    private void assertEnds(int exitCode, String start, String... arguments) {
+        var command = new CommandRun(Map.of("PARLEY_ENDPOINT", parley), List.of(arguments));
+        assertEquals(exitCode, command.exitCode(), () -> command.outputSoFar() + command.errors());
+        String said = exitCode == 0 ? command.output() : command.errors();
+        assertTrue(said.lines().toList().getLast().startsWith(start), said);
+    }
+
+    private String path(String name) {
+        return directory.resolve(name).toString();
     }
 
     /** What was changed in etcd meanwhile comes back, as it happens and from a file. */
@@ -146,7 +154,10 @@ final class EtcdProcessTest {
         assertEnds(
                 1,
                 "parley: nothing was changed, because Parley has keys that conflict with etcd (1 in total): a differs",
-                run("import", "etcd", "--from", etcd));
+                "import",
+                "etcd",
+                "--from",
+                etcd);
         var following = run("import", "etcd", "--from", etcd, "--replace", "--follow");
         ParleyProcess.await("following", () -> following.err().stream().anyMatch(line -> line.startsWith("following")));
         String lease = etcdctl(to, "lease", "grant", "300").split(" ")[1];
@@ -166,8 +177,8 @@ final class EtcdProcessTest {
 
         etcdctl(to, "snapshot", "save", "etcd.db");
         etcdctl("--endpoints=" + parley, "del", "new");
-        assertEnds(0, "equal: 2 keys", run("import", "etcd", "--file", "etcd.db"));
-        assertEnds(0, "wrote ", run("export", "etcd", "exported.db"));
+        assertEnds(0, "equal: 2 keys", "import", "etcd", "--file", path("etcd.db"));
+        assertEnds(0, "wrote ", "export", "etcd", path("exported.db"));
         etcdctl("snapshot", "status", "exported.db");
     }
 }

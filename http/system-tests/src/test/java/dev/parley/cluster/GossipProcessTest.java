@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.fixture.ParleyProcess;
+import dev.parley.fixture.TestCluster;
 import dev.parley.http.TestPorts;
 import java.io.IOException;
 import java.net.URI;
@@ -14,7 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -69,17 +70,12 @@ final class GossipProcessTest {
                 .toList();
     }
 
-    private ParleyProcess cluster() {
-        var cluster = ParleyProcess.start(directory, "cluster", "--nodes", "3", "--port", Integer.toString(port));
-        cluster.awaitLine(line -> line.equals("ready"));
-        return cluster;
-    }
-
     @Test
     @DisplayName("chat and groups go on without a quorum, and every message is there after all were killed")
     void chatAndGroupsGoOnWithoutAQuorum() {
         List<String> acknowledged = new ArrayList<>();
-        try (var cluster = cluster()) {
+        try (var cluster = TestCluster.atPort(port, directory)) {
+            cluster.startFoundersWithProcesses(3, Set.of(1, 2, 3));
             ParleyProcess.await("links", () -> post(0, "warm").contains("\"durable_on\":2"));
             ParleyProcess.await(
                     "the same everywhere",
@@ -90,10 +86,8 @@ final class GossipProcessTest {
             ParleyProcess.await(
                     "chat servers", () -> get(0, "/v1/groups/chat_servers").contains("\"n3\""));
 
-            List<ProcessHandle> nodes =
-                    cluster.children().flatMap(Optional::stream).toList();
-            nodes.get(1).destroyForcibly();
-            nodes.get(2).destroyForcibly();
+            cluster.kill(2);
+            cluster.kill(3);
             ParleyProcess.await(
                     "w2 gone with its node", () -> !get(0, "/v1/groups/workers").contains("\"w2\""));
             ParleyProcess.await("no quorum", () -> get(0, "/readyz").startsWith("503"));
@@ -106,11 +100,9 @@ final class GossipProcessTest {
             assertTrue(send("PUT", 0, "/v1/groups/workers/members/w1", "").startsWith("201"));
             assertTrue(send("PUT", 0, "/v1/kv/k", "v").startsWith("503")
                     || send("PUT", 0, "/v1/kv/k", "v").startsWith("504"));
-            nodes.getFirst().destroyForcibly();
-            cluster.awaitExit(Duration.ofSeconds(30));
-        }
-        try (var cluster = cluster()) {
-            assertTrue(cluster.isAlive());
+            cluster.kill(1);
+
+            cluster.startFoundersWithProcesses(3, Set.of(3));
             for (int node = 0; node < 3; node++) {
                 int here = node;
                 ParleyProcess.await(
@@ -120,7 +112,7 @@ final class GossipProcessTest {
             assertEquals(acknowledged.size() + 1, texts(2).size());
 
             ParleyProcess.await("all ready", () -> get(0, "/v1/members").split("\"ready\"", -1).length == 4);
-            cluster.kill("n3");
+            cluster.kill(3);
             ParleyProcess.await("n3 suspected before its session ends", () -> get(0, "/v1/members?consistency=stale")
                     .contains("\"suspected\""));
         }

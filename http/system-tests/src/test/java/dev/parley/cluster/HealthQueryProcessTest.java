@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.parley.fixture.KvClient;
-import dev.parley.fixture.ParleyProcess;
+import dev.parley.fixture.TestCluster;
 import dev.parley.http.TestPorts;
 import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.cli.shared.terminal.ExitCode;
@@ -15,7 +15,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -38,9 +38,6 @@ final class HealthQueryProcessTest {
     private HttpServer exporter;
     private Process prometheus;
     private volatile double errorRatio;
-
-    /** The port of a node that is alive. */
-    private int node = port;
 
     @BeforeEach
     void startPrometheus() throws IOException {
@@ -80,11 +77,13 @@ final class HealthQueryProcessTest {
 
     @Test
     void metricsDecideAcrossAChangeOfLeaderAndAMissingAnswerNeverPasses() {
-        var settings = Map.of("PARLEY_PROMETHEUS_URL", "http://127.0.0.1:" + prometheusPort);
-        try (var cluster = ParleyProcess.start(directory, settings, "cluster", "--port", Integer.toString(port))) {
+        try (var cluster =
+                TestCluster.atPort(port, directory).set("prometheus.url", "http://127.0.0.1:" + prometheusPort)) {
+            cluster.startFoundersWithProcesses(3, Set.of(3));
+            makeN3TheLeader();
             await(
                     "the newest format level",
-                    () -> client.get(node, "/readyz").status() == 200 && acceptsHealthQueries());
+                    () -> client.get(port, "/readyz").status() == 200 && acceptsHealthQueries());
             await("the first scrape", () -> client.get(prometheusPort, "/api/v1/query?query=orders_error_ratio")
                     .body()
                     .contains("zone"));
@@ -104,13 +103,10 @@ final class HealthQueryProcessTest {
             instancesOfAllNodesAreListed();
             errorRatio = 0.5;
             awaitShown(bad, "failing");
-            String leader = client.get(node, "/v1/leader").body().replaceFirst("(?s).*\"leader\":\"(n\\d)\".*", "$1");
-            node = leader.equals("n1") ? port + 1 : port;
-            cluster.kill(leader);
+            makeN3TheLeader();
+            cluster.kill(3);
             awaitShown(bad, "stopped.*3 times in a row: .*zone=.{1,2}a");
-            assertTrue(client.get(node, "/v1/config-instances/orders")
-                    .body()
-                    .contains("\"unreachable\":[\"" + leader + "\"]"));
+            assertTrue(client.get(port, "/v1/config-instances/orders").body().contains("\"unreachable\":[\"n3\"]"));
 
             prometheus.destroyForcibly().onExit().join();
             start("typo", "1h", QUERY).assertFails(ExitCode.FAILED, "cannot be reached");
@@ -118,10 +114,21 @@ final class HealthQueryProcessTest {
             awaitShown(blind, "paused.*at the end of stage 1: Prometheus at \\S+ cannot be reached");
             assertEquals(
                     "{\"orders/prod/good\":1}",
-                    client.get(node, "/v1/config?prefix=orders/&client=web-9,zone=b")
+                    client.get(port, "/v1/config?prefix=orders/&client=web-9,zone=b")
                             .body()
                             .strip());
         }
+    }
+
+    /** Only n3 can be killed. A leader that resigns goes to the end of the line of candidates. */
+    private void makeN3TheLeader() {
+        await("n3 as the leader", () -> {
+            String leader = client.get(port, "/v1/leader").body();
+            if (leader.matches("(?s).*\"leader\":\"n[12]\".*")) {
+                client.send(port, "POST", "/v1/leader:resign", "");
+            }
+            return leader.contains("\"leader\":\"n3\"");
+        });
     }
 
     private boolean acceptsHealthQueries() {
@@ -142,7 +149,7 @@ final class HealthQueryProcessTest {
     }
 
     private CommandRun run(String line) {
-        return new CommandRun(node, line, new byte[0]);
+        return new CommandRun(port, line, new byte[0]);
     }
 
     private CommandRun start(String name, String length, String query) {
@@ -151,7 +158,7 @@ final class HealthQueryProcessTest {
 
     private void awaitShown(String id, String pattern) {
         Supplier<String> shown =
-                () -> client.get(node, "/v1/config-rollouts/" + id).body();
+                () -> client.get(port, "/v1/config-rollouts/" + id).body();
         await(pattern, () -> Pattern.compile(pattern).matcher(shown.get()).find(), shown);
     }
 }

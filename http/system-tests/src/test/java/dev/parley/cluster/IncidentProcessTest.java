@@ -7,9 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.parley.fixture.ParleyProcess;
 import dev.parley.fixture.TestCluster;
 import dev.parley.http.TestPorts;
+import dev.parley.http.cli.fixture.CommandRun;
+import dev.parley.http.cli.shared.terminal.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +42,9 @@ final class IncidentProcessTest {
                 TestCluster.atPort(port, directory.resolve("data/cluster")).withSealingKey()) {
             cluster.startFounders(NODES);
             setUpTeam();
-            try (var instance =
-                    start("ann", "run orders --env prod --instance o1 -- sh -c 'echo $DB_POOL; exec sleep 600'")) {
+            String[] program = words("run orders --env prod --instance o1 -- sh -c 'echo $DB_POOL; exec sleep 600'")
+                    .toArray(String[]::new);
+            try (var instance = ParleyProcess.start(directory, environment("ann"), program)) {
                 awaitPool(instance, "20");
                 repairRelease(instance);
                 repairRollout(instance);
@@ -50,12 +54,12 @@ final class IncidentProcessTest {
     }
 
     private void setUpTeam() throws IOException {
-        run("", "admin ann --secret-file data/cluster/secret --out ann.access");
+        run("", "admin ann --secret-file " + quotedPath("data/cluster/secret") + " --out " + quotedPath("ann.access"));
         run("ann", "access enforce");
         Path files = Files.createDirectory(directory.resolve("config"));
         Files.writeString(files.resolve("orders-prod.yml"), "db:\n  pool: 20\n");
         Files.writeString(files.resolve("orders.schema.json"), "{\"type\":\"object\"}");
-        run("ann", "config apply config --env prod");
+        run("ann", "config apply " + quotedPath("config") + " --env prod");
         run("ann", "config schema set orders/prod/db/pool '{\"type\":\"integer\"}'");
 
         List<String> setup = GUIDE_SETUP
@@ -67,19 +71,21 @@ final class IncidentProcessTest {
         Map.of("dev", "developers", "lead", "developers leads", "deploy", "pipeline")
                 .forEach((user, roles) -> {
                     run("ann", "user put " + user + " " + roles);
-                    run("ann", "token new " + user + " --out " + user + ".access");
+                    run("ann", "token new " + user + " --out " + quotedPath(user + ".access"));
                 });
         setup.stream().filter(command -> command.startsWith("config")).forEach(command -> run("ann", command));
     }
 
     private void repairRelease(ParleyProcess instance) {
         String bad = run("ann", "config set orders/prod/db/pool 500 --emergency 'the sale'")
-                .out()
-                .getFirst();
+                .output()
+                .lines()
+                .findFirst()
+                .orElseThrow();
         awaitPool(instance, "500");
         for (String user : List.of("dev", "ann")) {
             try (var refused = start(user, "config undo " + bad)) {
-                assertNotEquals(0, refused.awaitExit(ParleyProcess.PATIENCE));
+                assertNotEquals(0, refused.exitCode());
                 assertSays(refused, "--review");
             }
         }
@@ -92,8 +98,10 @@ final class IncidentProcessTest {
 
     private void repairRollout(ParleyProcess instance) {
         String rollout = run("deploy", "config set orders/prod/db/pool 600 --stage 1:10m")
-                .out()
-                .getFirst();
+                .output()
+                .lines()
+                .findFirst()
+                .orElseThrow();
         awaitPool(instance, "600");
 
         // The id of a roll-out is the revision that proposed it.
@@ -103,11 +111,13 @@ final class IncidentProcessTest {
 
     private void repairDeletion() {
         String deletion = run("ann", "service delete orders --force --emergency 'the wrong service'")
-                .out()
-                .getFirst();
+                .output()
+                .lines()
+                .findFirst()
+                .orElseThrow();
 
         assertSays(run("lead", "config undo " + deletion), "schema", "orders/prod/db/pool");
-        assertEquals(List.of("20"), run("dev", "config get orders/prod/db/pool").out());
+        assertEquals("20\n", run("dev", "config get orders/prod/db/pool").output());
         assertSays(run("dev", "config get orders/_schema"), "object");
     }
 
@@ -118,30 +128,51 @@ final class IncidentProcessTest {
                 () -> instance.out() + " " + instance.err());
     }
 
-    private static void assertSays(ParleyProcess command, String... parts) {
-        String output = command.out() + " " + command.err();
+    private static void assertSays(CommandRun command, String... parts) {
+        String output = command.outputSoFar() + " " + command.errors();
         for (String part : parts) {
             assertTrue(output.contains(part), () -> "\"" + part + "\" is missing from " + output);
         }
     }
 
-    private ParleyProcess run(String user, String command) {
-        ParleyProcess process = start(user, command);
-        process.output();
-        return process;
+    /** Repeats a command that was refused with 503, which on a busy machine happens during an election, and changes nothing. */
+    private CommandRun run(String user, String command) {
+        List<CommandRun> attempts = new ArrayList<>();
+        ParleyProcess.await(
+                "service for " + command,
+                () -> {
+                    attempts.add(start(user, command));
+                    return attempts.getLast().exitCode() == ExitCode.OK
+                            || !attempts.getLast().errors().contains("(HTTP 503)");
+                },
+                () -> attempts.getLast().errors());
+        attempts.getLast().output();
+        return attempts.getLast();
+    }
+
+    private CommandRun start(String user, String command) {
+        return new CommandRun(environment(user), words(command));
     }
 
     /** Each command goes to the next node. */
-    private ParleyProcess start(String user, String command) {
+    private Map<String, String> environment(String user) {
         Map<String, String> environment = new HashMap<>();
         environment.put("PARLEY_ENDPOINT", "http://127.0.0.1:" + (port + commands++ % NODES));
         if (!user.isEmpty()) {
-            environment.put("PARLEY_ACCESS_FILE", user + ".access");
+            environment.put(
+                    "PARLEY_ACCESS_FILE", directory.resolve(user + ".access").toString());
         }
-        String[] arguments = WORD.matcher(command)
+        return environment;
+    }
+
+    private static List<String> words(String command) {
+        return WORD.matcher(command)
                 .results()
                 .map(word -> word.group(word.group(1) == null ? 2 : 1))
-                .toArray(String[]::new);
-        return ParleyProcess.start(directory, environment, arguments);
+                .toList();
+    }
+
+    private String quotedPath(String name) {
+        return "'" + directory.resolve(name) + "'";
     }
 }

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.fixture.ParleyProcess;
-import dev.parley.http.cli.Main;
+import dev.parley.fixture.TestProgram;
 import dev.parley.http.server.LocalNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,22 +16,20 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.jar.Attributes;
-import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a program and its caller can see of the launcher script and the JVM between them. */
 @Tag("extended")
+@Execution(ExecutionMode.CONCURRENT)
 final class LaunchedProgramTest {
     /** Executes each line that it reads from the terminal, and survives Ctrl-C and Ctrl-\. */
     private static final String CONSOLE = """
@@ -50,18 +48,9 @@ final class LaunchedProgramTest {
     /** The real jar is packaged after the tests, so the launcher gets one that refers to this class path. */
     @BeforeEach
     void install() throws IOException {
-        Path target = Files.createDirectories(directory.resolve("bin/http/target"));
+        Path http = Files.createDirectories(directory.resolve("bin/http"));
         Files.copy(Path.of("../../parley"), directory.resolve("bin/parley"), StandardCopyOption.COPY_ATTRIBUTES);
-        var manifest = new Manifest();
-        Attributes attributes = manifest.getMainAttributes();
-        attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
-        attributes.put(Attributes.Name.MAIN_CLASS, Main.class.getName());
-        attributes.put(
-                Attributes.Name.CLASS_PATH,
-                Stream.of(System.getProperty("java.class.path").split(":"))
-                        .map(entry -> Path.of(entry).toUri().toString())
-                        .collect(Collectors.joining(" ")));
-        new JarOutputStream(Files.newOutputStream(target.resolve("parley.jar")), manifest).close();
+        Files.createSymbolicLink(http.resolve("target"), TestProgram.CURRENT.launcherTarget());
     }
 
     @AfterEach

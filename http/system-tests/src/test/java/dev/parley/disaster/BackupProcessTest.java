@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.fixture.KvClient;
 import dev.parley.fixture.ParleyProcess;
+import dev.parley.fixture.TestCluster;
 import dev.parley.http.TestPorts;
+import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.store.backup.RevisionFloor;
 import java.io.IOException;
@@ -15,15 +17,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,43 +33,44 @@ import org.junit.jupiter.api.io.TempDir;
 /** What was acknowledged outlives the cluster, by way of a backup or of the tables of one node. */
 @Tag("extended")
 final class BackupProcessTest {
-    private static final Duration STOPS_WITHIN = Duration.ofSeconds(20);
     private static final long GAP = 1L << 32;
 
     @TempDir
     Path directory;
 
     private final KvClient client = new KvClient();
-    private final List<ParleyProcess> started = new ArrayList<>();
-    private final int port = TestPorts.free(2);
+    private final int port = TestPorts.free(1);
+
+    private TestCluster cluster;
+
+    @BeforeEach
+    void prepare() {
+        cluster = TestCluster.atPort(port, directory).withoutCommonSecret();
+    }
 
     @AfterEach
     void close() {
-        started.forEach(ParleyProcess::close);
+        cluster.close();
         client.close();
     }
 
-    private ParleyProcess dev(int onPort, String data) {
-        var dev = start("dev", "--port", Integer.toString(onPort), "--data", data);
-        dev.awaitLine(line -> line.startsWith("try"));
-        return dev;
+    private void start(String data) {
+        cluster.start(1, Map.of("node.id", "dev", "data.directory", path(data)));
     }
 
-    private ParleyProcess start(String... arguments) {
-        var process = ParleyProcess.start(directory, arguments);
-        started.add(process);
-        return process;
+    private void serve(String data) {
+        start(data);
+        cluster.awaitReady(1);
     }
 
     private List<String> run(int exitCode, String... arguments) {
-        var process = start(arguments);
-        assertEquals(exitCode, process.awaitExit(ParleyProcess.PATIENCE), () -> process.out() + " " + process.err());
-        return Stream.concat(process.out().stream(), process.err().stream()).toList();
+        var command = new CommandRun(Map.of(), List.of(arguments));
+        assertEquals(exitCode, command.exitCode(), () -> command.outputSoFar() + command.errors());
+        return (command.outputSoFar() + command.errors()).lines().toList();
     }
 
-    private static void stop(ParleyProcess process) {
-        process.terminate();
-        process.awaitExit(STOPS_WITHIN);
+    private String path(String name) {
+        return directory.resolve(name).toString();
     }
 
     private JsonNode json(int onPort, String path) throws IOException {
@@ -76,7 +79,7 @@ final class BackupProcessTest {
 
     @Test
     void aBackupUnderLoadIsTheStateOfItsRevisionAndBeginsANewCluster() throws IOException {
-        var source = dev(port, "source");
+        serve("source");
         client.put(port, "a", "first");
         client.put(port, "a", "second");
         var stopped = new AtomicBoolean();
@@ -87,30 +90,33 @@ final class BackupProcessTest {
         });
         ParleyProcess.await("load", () -> client.get(port, "/v1/kv/load/9").status() == 200);
         String endpoint = "http://127.0.0.1:" + port;
-        JsonNode taken = Endpoint.JSON.readTree(run(0, "backup", "--endpoint", endpoint, "--out", "a.backup", "--json")
-                .getFirst());
+        JsonNode taken =
+                Endpoint.JSON.readTree(run(0, "backup", "--endpoint", endpoint, "--out", path("a.backup"), "--json")
+                        .getFirst());
         ParleyProcess.await(
                 "load goes on", () -> newestAt(port) > taken.path("revision").asLong() + 20);
         stopped.set(true);
         writing.join();
         long revision = taken.path("revision").asLong();
         String expected = client.get(port, "/v1/export?revision=" + revision).body();
-        assertTrue(run(1, "backup", "--endpoint", endpoint, "--out", "a.backup")
+        assertTrue(run(1, "backup", "--endpoint", endpoint, "--out", path("a.backup"))
                 .getFirst()
                 .contains("already exists"));
-        stop(source);
+        cluster.stop(1);
 
-        assertTrue(run(0, "verify", "a.backup")
+        assertTrue(run(0, "verify", path("a.backup"))
                 .getFirst()
                 .startsWith("sound: archive of cluster parley, revision " + revision));
-        assertTrue(run(0, "verify", "source").getFirst().startsWith("sound: tables"));
+        assertTrue(run(0, "verify", path("source")).getFirst().startsWith("sound: tables"));
         refusesWhatIsDamagedOrUsed();
-        assertTrue(run(0, "restore", "a.backup", "--data", "target")
+        assertTrue(run(0, "restore", path("a.backup"), "--data", path("target"))
                 .getFirst()
                 .startsWith("restored revision " + revision));
-        assertTrue(run(1, "restore", "a.backup", "--data", "target").getFirst().contains("is not empty"));
+        assertTrue(run(1, "restore", path("a.backup"), "--data", path("target"))
+                .getFirst()
+                .contains("is not empty"));
 
-        dev(port, "target");
+        serve("target");
         assertEquals(expected, client.get(port, "/v1/export").body());
         assertEquals("second", client.value(port, "a"));
         assertEquals("first", client.get(port, "/v1/kv/a?revision=1").body());
@@ -139,28 +145,32 @@ final class BackupProcessTest {
         assertTrue(header.find());
         content[header.end() + 100] ^= 1;
         Files.write(directory.resolve("bad.backup"), content);
-        assertTrue(run(1, "verify", "bad.backup").getFirst().matches("damaged: \\d+\\.table .*"));
-        assertTrue(run(1, "restore", "bad.backup", "--data", "bad").getFirst().contains("nothing was written"));
+        assertTrue(run(1, "verify", path("bad.backup")).getFirst().matches("damaged: \\d+\\.table .*"));
+        assertTrue(run(1, "restore", path("bad.backup"), "--data", path("bad"))
+                .getFirst()
+                .contains("nothing was written"));
         assertFalse(Files.exists(directory.resolve("bad")));
     }
 
     @Test
     void aNodeWhoseZooKeeperIsGoneServesNothingUntilAnOperatorDecidesForANewLog() throws IOException {
-        var first = dev(port, "data");
+        serve("data");
         client.put(port, "a", "kept");
         takesAnEncryptedBackup();
-        assertTrue(run(1, "recover", "--new-log", "--data", "data").getFirst().contains("is in use"));
-        stop(first);
+        assertTrue(run(1, "recover", "--new-log", "--data", path("data"))
+                .getFirst()
+                .contains("is in use"));
+        cluster.stop(1);
         Files.move(directory.resolve("data/zookeeper"), directory.resolve("lost"));
 
-        var refused = start("dev", "--port", Integer.toString(port), "--data", "data");
+        start("data");
         ParleyProcess.await("refusal", () -> client.get(port, "/readyz").body().contains("log-behind-replica"));
-        stop(refused);
-        assertTrue(run(0, "recover", "--new-log", "--data", "data", "--above=" + RevisionFloor.MAX)
+        cluster.stop(1);
+        assertTrue(run(0, "recover", "--new-log", "--data", path("data"), "--above=" + RevisionFloor.MAX)
                 .getFirst()
                 .contains("is replaced by"));
 
-        var second = dev(port, "data");
+        serve("data");
         assertEquals("kept", client.value(port, "a"));
         assertEquals(RevisionFloor.MAX + GAP, newestAt(port));
         assertEquals(
@@ -168,8 +178,8 @@ final class BackupProcessTest {
                 client.get(port, "/v1/watch?prefix=a&from=" + (RevisionFloor.MAX + 1))
                         .status());
         assertEquals(201, client.put(port, "b", "new").status());
-        stop(second);
-        dev(port, "data");
+        cluster.stop(1);
+        serve("data");
         assertEquals("new", client.value(port, "b"));
         assertEquals(RevisionFloor.MAX + GAP + 1, newestAt(port));
     }
@@ -178,27 +188,27 @@ final class BackupProcessTest {
         Files.writeString(directory.resolve("key"), "0123456789abcdef".repeat(4) + "\n");
         Files.writeString(directory.resolve("other"), "fedcba9876543210".repeat(4) + "\n");
         String endpoint = "http://127.0.0.1:" + port;
-        run(0, "backup", "--endpoint", endpoint, "--out", "sealed.backup", "--key-file", "key");
+        run(0, "backup", "--endpoint", endpoint, "--out", path("sealed.backup"), "--key-file", path("key"));
         Path backup = directory.resolve("sealed.backup");
         assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(backup)));
         assertFalse(Files.readString(backup, StandardCharsets.ISO_8859_1).contains("MANIFEST"));
-        assertTrue(run(1, "verify", "sealed.backup").getFirst().contains("specify its key with --key-file"));
-        assertTrue(run(1, "verify", "sealed.backup", "--key-file", "other")
+        assertTrue(run(1, "verify", path("sealed.backup")).getFirst().contains("specify its key with --key-file"));
+        assertTrue(run(1, "verify", path("sealed.backup"), "--key-file", path("other"))
                 .getFirst()
                 .startsWith("damaged: the key"));
-        assertTrue(run(0, "restore", "sealed.backup", "--key-file", "key", "--data", "restored")
+        assertTrue(run(0, "restore", path("sealed.backup"), "--key-file", path("key"), "--data", path("restored"))
                 .getFirst()
                 .startsWith("restored revision 1"));
     }
 
     @Test
     void aDamagedLoneZooKeeperNamesTheNewestBackup() throws IOException {
-        var first = dev(port, "data");
+        serve("data");
         client.put(port, "a", "1");
         client.put(port, "b", "2");
         Files.createDirectories(directory.resolve("backups"));
-        run(0, "backup", "--endpoint", "http://127.0.0.1:" + port, "--out", "backups/one.backup");
-        stop(first);
+        run(0, "backup", "--endpoint", "http://127.0.0.1:" + port, "--out", path("backups/one.backup"));
+        cluster.stop(1);
         try (Stream<Path> logs = Files.list(directory.resolve("data/zookeeper/version-2"))) {
             Path log = logs.filter(file -> file.getFileName().toString().startsWith("log."))
                     .findFirst()
@@ -207,9 +217,19 @@ final class BackupProcessTest {
             content[200] ^= 1;
             Files.write(log, content);
         }
-        assertTrue(run(1, "verify", "data").stream().anyMatch(line -> line.contains("version-2/log.")));
-        List<String> told =
-                run(1, "dev", "--port", Integer.toString(port), "--data", "data", "--backup.directory", "backups");
-        assertTrue(told.getLast().contains("the newest backup is backups/one.backup"), told.toString());
+        assertTrue(run(1, "verify", path("data")).stream().anyMatch(line -> line.contains("version-2/log.")));
+        try (var refused = ParleyProcess.start(
+                directory,
+                "dev",
+                "--port",
+                Integer.toString(port),
+                "--data",
+                "data",
+                "--backup.directory",
+                "backups")) {
+            assertEquals(1, refused.awaitExit(ParleyProcess.PATIENCE));
+            List<String> told = refused.err();
+            assertTrue(told.getLast().contains("the newest backup is backups/one.backup"), told.toString());
+        }
     }
 }

@@ -5,17 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.fixture.KvClient;
 import dev.parley.fixture.ParleyProcess;
+import dev.parley.fixture.TestCluster;
 import dev.parley.http.TestPorts;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -25,6 +27,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,43 +49,27 @@ final class SnapshotProcessTest {
 
     private final int port = TestPorts.free(NODES + 1);
     private final KvClient client = new KvClient();
-    private final List<ParleyProcess> nodes = new ArrayList<>();
     private final Map<String, String> acknowledged = new ConcurrentHashMap<>();
     private final List<String> failures = new CopyOnWriteArrayList<>();
 
+    private TestCluster cluster;
+
+    @BeforeEach
+    void prepare() {
+        cluster = TestCluster.atPort(port, directory)
+                .set("log.bytes-max", "16MiB")
+                .set("storage.flush-interval", "1s");
+    }
+
     @AfterEach
     void stop() {
-        nodes.forEach(ParleyProcess::close);
+        cluster.close();
         client.close();
     }
 
-    private Path data(int number) {
-        return directory.resolve("cluster").resolve("n" + number);
-    }
-
-    private ParleyProcess start(int number) {
-        return started(ParleyProcess.node(
-                directory.resolve("cluster"),
-                NODES,
-                port,
-                number,
-                "--log.bytes-max=16MiB",
-                "--storage.flush-interval=1s"));
-    }
-
-    private ParleyProcess started(ParleyProcess node) {
-        nodes.add(node);
-        return node;
-    }
-
-    private static void awaitReady(ParleyProcess node) {
-        node.awaitLine(line -> line.startsWith("ready "));
-    }
-
-    private List<ParleyProcess> startAll() {
-        List<ParleyProcess> all = List.of(start(1), start(2), start(3));
-        all.forEach(SnapshotProcessTest::awaitReady);
-        return all;
+    private void restart(int number) {
+        cluster.start(number, cluster.founding(number, NODES));
+        cluster.awaitReady(number);
     }
 
     private void write(int key, int bytes) {
@@ -117,25 +104,25 @@ final class SnapshotProcessTest {
 
     private List<String> log(int number) {
         try {
-            return Files.readAllLines(data(number).resolve("parley.log"));
+            return Files.readAllLines(cluster.data(number).resolve("parley.log"));
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
     }
 
-    private boolean hasLogged(int number, String text) {
-        return log(number).stream().anyMatch(line -> line.contains(text));
+    private void awaitSnapshot(int number) {
+        ParleyProcess.await("snapshot", () -> log(number).toString().contains("fetched a snapshot"), () -> log(number)
+                .toString());
     }
 
     @Test
     @DisplayName("a node that joins gets a copy of its own, and no write fails for it")
     void aNewNodeAndOneThatWasAwayForTooLongCatchUpFromPeersWhileNoWriteFails() throws Exception {
-        List<ParleyProcess> three = startAll();
+        cluster.startFoundersWithProcesses(NODES, Set.of(3));
         AtomicBoolean enough = new AtomicBoolean();
         Thread writer = writeOn(enough);
         ParleyProcess.await("some data", () -> acknowledged.size() > 50);
-        three.get(2).kill();
-        three.get(2).awaitExit(ParleyProcess.PATIENCE);
+        cluster.kill(3);
         int former = acknowledged.size();
         ParleyProcess.await("two nodes that go on", () -> acknowledged.size() > former);
         // On a busy machine an ensemble takes long to elect a new leader, and refuses writes meanwhile.
@@ -144,17 +131,18 @@ final class SnapshotProcessTest {
                 "a log that is trimmed behind what n3 has",
                 () -> !client.get(port, "/v1/status").body().contains("\"trim_held_by\":[\"n3\"]") && written() > KEYS);
 
-        var fourth = started(ParleyProcess.joining(directory.resolve("cluster"), port, 4));
-        awaitReady(fourth);
-        awaitReady(start(3));
+        // The nodes in this JVM write to the log of the one that started last.
+        cluster.start(4, cluster.joining(4, 1));
+        cluster.awaitReady(4);
+        awaitSnapshot(4);
+        restart(3);
         enough.set(true);
         writer.join();
 
         assertEquals(List.of(), failures);
         expectAllAt(4);
         expectAllAt(3);
-        assertTrue(hasLogged(4, "fetched a snapshot"), () -> log(4).toString());
-        assertTrue(hasLogged(3, "fetched a snapshot"), () -> log(3).toString());
+        awaitSnapshot(3);
     }
 
     private long written() {
@@ -164,38 +152,40 @@ final class SnapshotProcessTest {
 
     @Test
     void wipedAndDamagedTablesAreRebuiltFromAPeerAndNeverAnsweredFrom() throws Exception {
-        List<ParleyProcess> three = startAll();
+        cluster.startFounders(NODES);
         writeAtOnce(0, KEYS);
         writeAtOnce(KEYS, KEYS + 100);
         assertEquals(List.of(), failures);
         ParleyProcess.await(
                 "tables on disk", () -> tables(2).size() > 0 && tables(3).size() > 0);
 
-        stop(three.get(1));
+        cluster.stop(2);
         deleteTables(2);
-        awaitReady(start(2));
+        restart(2);
         expectAllAt(2);
 
-        stop(three.get(0));
+        cluster.stop(1);
         for (Path table : tables(1)) {
             flip(table, Files.size(table) - 1); // some may be of a merge that the stop interrupted
         }
-        var first = start(1);
-        awaitReady(first);
+        restart(1);
         expectAllAt(1);
-        assertTrue(Files.isDirectory(data(1).resolve("tables.damaged-1")));
+        assertTrue(Files.isDirectory(cluster.data(1).resolve("tables.damaged-1")));
         assertTrue(
                 client.get(port, "/v1/status").body().contains("\"set_aside\":[\"tables.damaged-1\"]"),
                 client.get(port, "/v1/status").body());
 
-        stop(three.get(2));
+        cluster.stop(3);
         SplittableRandom random = new SplittableRandom(1);
         for (Path table : tables(3)) {
             flip(table, random.nextLong(Math.min(Files.size(table), 60_000)));
         }
-        start(3);
+        // The port opens before the tables do, so the questions must begin before the start returns.
+        var started = CompletableFuture.runAsync(
+                () -> cluster.start(3, cluster.founding(3, NODES)), Thread.ofPlatform()::start);
         ParleyProcess.awaitClosely("n3 with right answers only", this::thirdAnswersAll);
-        assertTrue(Files.isDirectory(data(3).resolve("tables.damaged-1")));
+        started.join();
+        assertTrue(Files.isDirectory(cluster.data(3).resolve("tables.damaged-1")));
     }
 
     /** Also on the way there no answer may be wrong, in particular no 404. */
@@ -208,16 +198,11 @@ final class SnapshotProcessTest {
             }
             assertEquals(each.getValue(), answer.body());
         }
-        return Files.isDirectory(data(3).resolve("tables.damaged-1"));
-    }
-
-    private void stop(ParleyProcess node) {
-        node.terminate();
-        node.awaitExit(ParleyProcess.PATIENCE);
+        return Files.isDirectory(cluster.data(3).resolve("tables.damaged-1"));
     }
 
     private List<Path> tables(int number) {
-        try (Stream<Path> files = Files.list(data(number).resolve("tables"))) {
+        try (Stream<Path> files = Files.list(cluster.data(number).resolve("tables"))) {
             return files.filter(file -> file.toString().endsWith(".table")
                             || file.toString().endsWith(".values"))
                     .sorted()
@@ -228,7 +213,7 @@ final class SnapshotProcessTest {
     }
 
     private void deleteTables(int number) throws IOException {
-        try (Stream<Path> files = Files.walk(data(number).resolve("tables"))) {
+        try (Stream<Path> files = Files.walk(cluster.data(number).resolve("tables"))) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
             }

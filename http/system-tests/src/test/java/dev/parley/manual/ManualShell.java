@@ -1,6 +1,7 @@
 package dev.parley.manual;
 
 import dev.parley.fixture.ParleyProcess;
+import dev.parley.fixture.TestProgram;
 import dev.parley.http.cli.fixture.BusyMachine;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -40,8 +41,10 @@ final class ManualShell implements AutoCloseable {
     ManualShell(ManualSetup setup, Path directory, int port) throws IOException {
         this.port = port;
         Files.createDirectories(directory);
-        writeCommand(directory.resolve("parley"), "dev.parley.http.cli.Main");
-        writeCommand(directory.resolve("bin").resolve("websocat"), Websocat.class.getName());
+        writeScript(directory.resolve("parley"), launcher());
+        writeScript(
+                directory.resolve("bin").resolve("websocat"),
+                exec(TestProgram.java(System.getProperty("java.class.path"), Websocat.class.getName())));
         // Without a terminal curl would report its progress.
         Files.writeString(directory.resolve(".curlrc"), "no-progress-meter\n");
         for (String shared : List.of("docs", "http/client-python")) {
@@ -65,14 +68,26 @@ final class ManualShell implements AutoCloseable {
     }
 
     /** The program as {@code java} runs it here; the real {@code ./parley} would build what is being built. */
-    private void writeCommand(Path file, String mainClass) throws IOException {
-        List<String> java = new ArrayList<>(ParleyProcess.java());
-        java.set(java.size() - 1, mainClass);
-        String command = java.stream().map(word -> "'" + word + "'").collect(Collectors.joining(" "));
-        String clusterPort =
-                "[ \"$1\" != cluster ] || [ \"$2\" = --port ] || set -- \"$@\" --port " + (port + 1) + "\n";
+    private String launcher() {
+        return """
+                [ "$1" != cluster ] || [ "$2" = --port ] || set -- "$@" --port %d
+                case $1 in
+                %s) %s ;;
+                *) %s ;;
+                esac""".formatted(
+                        port + 1,
+                        String.join("|", TestProgram.NODE_COMMANDS),
+                        exec(TestProgram.CURRENT.java()),
+                        exec(TestProgram.CURRENT.javaForClients()));
+    }
+
+    private static String exec(List<String> command) {
+        return command.stream().map(word -> "'" + word + "'").collect(Collectors.joining(" ", "exec ", " \"$@\""));
+    }
+
+    private static void writeScript(Path file, String script) throws IOException {
         Files.createDirectories(file.getParent());
-        Files.writeString(file, "#!/bin/sh\n" + clusterPort + "exec " + command + " \"$@\"\n");
+        Files.writeString(file, "#!/bin/sh\n" + script + "\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
