@@ -21,11 +21,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whole runs of the backup workload against a stub: the honest one must pass, each broken one must be found invalid. */
 @Tag("extended")
+@Execution(ExecutionMode.CONCURRENT)
 class BackupRunTest {
     /** Backups are taken after 50, 100 and 200 operations. */
     private static final int OPERATIONS = 300;

@@ -22,8 +22,11 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 class SuccessQuotaTest {
     @Test
     void aRunWithHardlyAnyWritesAfterItsFaultIsNotValid() throws InterruptedException {

@@ -20,8 +20,11 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @Tag("extended")
+@Execution(ExecutionMode.CONCURRENT)
 class SuiteTest {
     private static final SuiteRun SET = new SuiteRun("one", "set", List.of());
     private static final SuiteRun REGISTER = new SuiteRun("two", "register", List.of());

@@ -18,9 +18,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Damage in data that no client reads is found without a request for a scrub. */
 @Tag("extended")
+@Execution(ExecutionMode.CONCURRENT)
 final class BackgroundScrubTest {
     private static final String TEXT = "balance 1000 " + ".".repeat(3_000);
     private static final String ROOM = "/v1/chat/rooms/bank/messages";

@@ -52,7 +52,7 @@ final class VoterChangeTest {
     @AfterEach
     void close() {
         writing.set(false);
-        cluster.stopAll();
+        cluster.close();
         client.close();
     }
 

@@ -69,7 +69,7 @@ final class ContinuousBackupTest {
     void close() throws InterruptedException {
         stopThreads();
         client.close();
-        cluster.stopAll();
+        cluster.close();
     }
 
     @Test

@@ -38,9 +38,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Recovers and restores clusters whose nodes run in this process. Their tables are rarely flushed, so recent writes are only in the log. */
 @Tag("extended")
+@Execution(ExecutionMode.CONCURRENT)
 final class DisasterTest {
 
     @TempDir
@@ -58,7 +61,7 @@ final class DisasterTest {
 
     @AfterEach
     void close() {
-        cluster.stopAll();
+        cluster.close();
         zooKeeper.ifPresent(EmbeddedZooKeeper::close);
         client.close();
     }
@@ -266,7 +269,6 @@ final class DisasterTest {
     }
 
     @Test
-    @Tag("shift-8")
     void aPromotedNodeReplacesAFounderAfterARestoreAndAfterARecovery() throws IOException {
         // At the first format level, two of three founders would wait a minute before they allow a change of the
         // voters.
@@ -288,14 +290,14 @@ final class DisasterTest {
 
     /** Starts two of the three founders, and promotes n4. */
     private void replaceThirdFounder(int withData, int empty) throws IOException {
-        for (int founder : List.of(withData, empty)) {
-            cluster.start(founder, peers(founder));
-            cluster.awaitReady(founder);
-        }
+        cluster.start(withData, peers(withData));
+        cluster.awaitReady(withData);
+        cluster.start(empty, peers(empty));
         ParleyProcess.await(
                 "two voters", () -> status(withData).at("/voters/live").asInt() == 2);
         cluster.start(4, cluster.joining(4, withData));
-        cluster.awaitReady(4);
+        // Until the cluster has three members, the empty founder would wait ten seconds for the third one's chat.
+        List.of(4, empty).forEach(cluster::awaitReady);
         ParleyProcess.await(
                 "the promotion",
                 () -> client.send(cluster.port(4), "POST", "/v1/members/n4:promote", "")

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,13 +65,11 @@ final class HaltingEntryTest {
 
     @AfterEach
     void close() {
-        processes.forEach(ParleyProcess::close);
         client.close();
         cluster.close();
     }
 
     @Test
-    @Tag("shift-4")
     void threeNodesContinueWithEveryAcknowledgedWrite() throws IOException {
         cluster.startFounders(3);
         cluster.stopAll();
@@ -172,15 +171,9 @@ final class HaltingEntryTest {
     }
 
     private void startProcess(int node, Map<String, String> settings) {
-        List<String> arguments = new ArrayList<>(List.of(
-                "node",
-                "--node.id=n" + node,
-                "--data=" + cluster.data(node),
-                "--port=" + cluster.port(node),
-                "--secret-file=" + cluster.secretFile(),
-                "--storage.flush-interval=1h"));
-        settings.forEach((setting, value) -> arguments.add("--" + setting + "=" + value));
-        processes.add(ParleyProcess.start(directory, arguments.toArray(String[]::new)));
+        Map<String, String> unflushed = new HashMap<>(settings);
+        unflushed.put("storage.flush-interval", "1h");
+        processes.add(cluster.startProcess(node, unflushed));
     }
 
     /** Returns the index of the halting entry. The writes before it are acknowledged, and are not in the tables of the first node. */
@@ -210,7 +203,7 @@ final class HaltingEntryTest {
                 .orElseThrow();
         assertEquals(ExitCode.INTERNAL, halted.awaitExit(ParleyProcess.PATIENCE));
         Path logFile = cluster.data(processes.indexOf(halted) + 1).resolve("parley.log");
-        processes.forEach(ParleyProcess::close);
+        cluster.stopAll();
         processes.clear();
 
         String log = Files.readString(logFile);

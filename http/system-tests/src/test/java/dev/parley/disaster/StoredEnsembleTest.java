@@ -39,7 +39,7 @@ final class StoredEnsembleTest {
     @AfterEach
     void close() {
         client.close();
-        cluster.stopAll();
+        cluster.close();
     }
 
     @Test
