@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154 # run-cases sets the variables
-# Releases that begin otherwise than with today's chart alone: with the charts of versions 1.1 and 1.5, and as a dependency of another chart.
+# Releases that begin otherwise than with today's chart alone: with the chart of version 1.5, and as a dependency of another chart.
 
 compaction_ages() {
   kubectl get pods --selector app=parley -o 'jsonpath={.items[*].spec.containers[0].env[?(@.name == "PARLEY_COMPACTION_AGE")].value}'
@@ -8,8 +8,8 @@ compaction_ages() {
 # With --reuse-values, Helm omits the defaults of all values that are newer than the installed chart.
 upgrade_and_roll_back() {
   local secrets upgrade=(helm upgrade parley "$root/docker/chart" --reuse-values --wait --timeout 10m --hide-notes)
-  git -C "$root" archive d8884408 docker/chart | tar -x \
-    && echo '{image: {tag: d8884408}, settings: {compaction.age: 2h}}' >values.yaml \
+  git -C "$root" archive c8ef7c8a docker/chart | tar -x \
+    && echo '{image: {tag: c8ef7c8a}, settings: {compaction.age: 2h}}' >values.yaml \
     && manual docker/README.md Install && manual docker/README.md Connect && manual docker/README.md 'Store a secret' \
     && secrets=$(secrets_digest parley-{key,admin,cluster,ca,tls}) && start_writes \
     && "${upgrade[@]}" --set "image.tag=${PARLEY_TAG:-latest}" \

@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154,SC2030,SC2031 # run-cases sets the variables, and each case runs in one subshell
-# The manifests in docker/kubernetes, each time in a namespace of their own. The image parley:d2b292a0 comes from .ci/released-image.
+# The manifests in docker/kubernetes, each time in a namespace of their own. The image parley:c8ef7c8a comes from .ci/released-image.
 
 # Runs in a subshell, because the manual's commands change variables that the other cases need.
 in_own_namespace() ( # suffix of the namespace, command…
@@ -21,30 +21,16 @@ write_kustomization() { # tag of the image
   printf 'resources: [parley/docker/kubernetes]\nimages: [{name: parley, newTag: "%s"}]\n' "$1" >kustomization.yaml
 }
 
-upgrade_from_d2b292a0() {
-  local pod
-  git -C "$root" archive d2b292a0 docker/kubernetes | tar -x -C parley && write_kustomization d2b292a0 || return
-  # The steps in the manual of that release.
-  for pod in parley-0 parley-1 parley-2; do
-    parley cert create --out pki "parley.$namespace=$pod.parley-members" && mv "pki/parley.$namespace/tls/"{node,$pod}.pem || return
-  done
-  export PARLEY_ENDPOINT=https://parley.$namespace:7070 PARLEY_CA_FILE=$PWD/pki/ca.pem
-  kubectl create secret generic parley --from-file=pki/secret --from-file="pki/parley.$namespace/tls" && kubectl apply -k . \
-    && kubectl rollout status statefulset/parley --timeout 5m && eventually prints 401 status_without_token \
-    && parley admin ann --secret-file pki/secret --out ann.access || return
-  export PARLEY_ACCESS_FILE=$PWD/ann.access
-
-  parley kv put greeting hello && openssl rand -base64 32 >config.key \
-    && kubectl create secret generic parley-key --from-file=config.key \
-    && kubectl create secret generic parley-admin --from-file=admin.access=ann.access \
+upgrade_released_manifests() {
+  git -C "$root" archive c8ef7c8a docker/kubernetes | tar -x -C parley && write_kustomization c8ef7c8a \
+    && manual docker/README.md 'Kubernetes without Helm' && manual docker/README.md 'Store a secret' \
     && cp -r "$root/docker/kubernetes" parley/docker && write_kustomization "${PARLEY_TAG:-latest}" \
     && start_writes && kubectl apply -k . && kubectl rollout status statefulset/parley --timeout 10m && stop_writes 3 \
-    && prints hello parley kv get greeting && prints 401 status_without_token && prints '3 3 3' membership \
-    && manual docker/README.md 'Store a secret'
+    && prints hunter2 stored_secret && prints 401 status_without_token && prints '3 3 3' membership
 }
 
 the_released_manifests_are_upgraded() {
-  in_own_namespace released upgrade_from_d2b292a0
+  in_own_namespace released upgrade_released_manifests
 }
 
 patch_volume_size() { # size

@@ -10,8 +10,8 @@ import java.util.List;
 
 /** The operator's tasks that take a voter away, for {@link PairActions}. No task stops {@link MaintenanceSite#target}, which others use. */
 final class NodeActions {
-    /** The configuration file that keeps a cluster in the state after an upgrade from version 1.2. */
-    static final String HELD_LEVEL = "cluster: {format-level-max: 16}\n";
+    /** The configuration file that keeps a cluster in the state after an upgrade from version 1.5. */
+    static final String HELD_LEVEL = "cluster: {format-level-max: 23}\n";
 
     private static final Duration DRAIN_TIME = Duration.ofSeconds(2);
 

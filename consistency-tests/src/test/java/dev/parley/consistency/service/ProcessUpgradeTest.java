@@ -31,13 +31,11 @@ import java.util.Set;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Collectors;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A process of each kind, registered by an earlier release, keeps working while three containers are upgraded one after the other. */
+/** A process of each kind, registered by the newest release, keeps working while three containers are upgraded one after the other. */
 @Tag("extended")
 @Tag("containers")
 class ProcessUpgradeTest {
@@ -66,34 +64,15 @@ class ProcessUpgradeTest {
 
     @Test
     void processesOfVersion15KeepWorkingWithTheirPermissions() throws IOException {
-        upgrade(builtJar("c8ef7c8a"), 23, true);
-    }
-
-    @Test
-    @Tag("exhaustive")
-    void processesOfVersion14KeepWorkingWithTheirPermissions() throws IOException {
-        upgrade(builtJar("7f7f2fdb"), 21, true);
-    }
-
-    @Test
-    @Tag("exhaustive")
-    void processesOfVersion13KeepWorkingWithTheirPermissions() throws IOException {
-        upgrade(builtJar("157ce3aa"), 19, true);
-    }
-
-    @Test
-    @Tag("exhaustive")
-    void processesOfVersion12KeepWorkingWithTheirPermissions() throws IOException {
-        upgrade(builtJar("1ddae56f"), 16, true);
+        upgrade(builtJar("c8ef7c8a"), 23);
     }
 
     private Path builtJar(String release) throws IOException {
-        return Files.copy(jarFrom("build-release", release), directory.resolve("overlay.jar"));
+        return Files.copy(jarOf(release), directory.resolve("overlay.jar"));
     }
 
-    /** Runs a script in .ci that prints the path of a jar. */
-    private static Path jarFrom(String script, String argument) throws IOException {
-        Process process = new ProcessBuilder("../.ci/" + script, argument)
+    private static Path jarOf(String release) throws IOException {
+        Process process = new ProcessBuilder("../.ci/build-release", release)
                 .redirectErrorStream(true)
                 .start();
         List<String> output = process.inputReader().lines().toList();
@@ -101,20 +80,9 @@ class ProcessUpgradeTest {
         return Path.of(output.getLast());
     }
 
-    @Test
-    @Tag("exhaustive")
-    void processesOfVersion11KeepWorking() throws IOException {
-        Path overlay = directory.resolve("overlay.jar");
-        writeJar(
-                overlay,
-                jarFrom("recorded-jar", "d8884408/classes.jar"),
-                jarFrom("recorded-jar", "d8884408/zookeeper.jar"));
-        upgrade(overlay, 14, false);
-    }
-
-    private void upgrade(Path overlay, long releasedLevel, boolean secure) throws IOException {
+    private void upgrade(Path overlay, long releasedLevel) throws IOException {
         var kind = new Docker.Kind(
-                NodeBuild.IMAGE, 3, 0, TestBed.withDefaults(SETTINGS), false, false, secure, Optional.of(overlay));
+                NodeBuild.IMAGE, 3, 0, TestBed.withDefaults(SETTINGS), false, false, true, Optional.of(overlay));
         try (Cluster cluster = new Docker(kind, directory.resolve("nodes"));
                 WorkerPool service = new WorkerPool(cluster);
                 NodeClient client = new NodeClient(cluster.machines().getFirst(), Duration.ofSeconds(30))) {
@@ -127,7 +95,7 @@ class ProcessUpgradeTest {
 
             // A running container keeps the file that it has mounted, and gets the empty jar at its next start.
             Files.delete(overlay);
-            writeJar(overlay);
+            new JarOutputStream(Files.newOutputStream(overlay), new Manifest()).close();
             for (Machine node : cluster.machines()) {
                 Polling.require(
                         () -> level(client, node) == releasedLevel, TIMEOUT, node.name() + " did not run the release");
@@ -136,13 +104,12 @@ class ProcessUpgradeTest {
                 awaitReady(node);
                 Polling.require(() -> level(client, node) > releasedLevel, TIMEOUT, node.name() + " was not upgraded");
                 awaitWork(cluster, client, "after the upgrade of " + node.name());
-                Polling.require(() -> !secure || programMayRead(cluster), TIMEOUT, "the program lost its permissions");
+                Polling.require(() -> programMayRead(cluster), TIMEOUT, "the program lost its permissions");
                 // A registration would give a lost owner back, so it follows the checks.
                 register(client, service);
             }
             assertNothingWasMissed(client);
 
-            // Version 1.1 would have given the successor the same token.
             long token = highestToken(service);
             service.workers().forEach(worker -> worker.process().kill());
             service.start();
@@ -151,23 +118,6 @@ class ProcessUpgradeTest {
                     .map(run -> run.get("tick"))
                     .toList();
             assertEquals(ticks.stream().distinct().toList(), ticks, "no tick runs twice");
-        }
-    }
-
-    private static void writeJar(Path target, Path... parts) throws IOException {
-        Set<String> written = new HashSet<>(Set.of("META-INF/MANIFEST.MF"));
-        try (var jar = new JarOutputStream(Files.newOutputStream(target), new Manifest())) {
-            jar.setLevel(0);
-            for (Path part : parts) {
-                try (var source = new ZipFile(part.toFile())) {
-                    for (ZipEntry entry : source.stream().toList()) {
-                        if (written.add(entry.getName())) {
-                            jar.putNextEntry(new ZipEntry(entry.getName()));
-                            source.getInputStream(entry).transferTo(jar);
-                        }
-                    }
-                }
-            }
         }
     }
 

@@ -2,7 +2,6 @@ package dev.parley.coordination.hook;
 
 import dev.parley.coordination.event.Event;
 import dev.parley.coordination.event.EventLog;
-import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.RecordHookResult;
 import dev.parley.store.command.Submission;
@@ -15,7 +14,6 @@ import dev.parley.store.storage.StateView;
 import dev.parley.store.view.ClusterEvents;
 import dev.parley.store.view.ClusterEvents.ClusterEvent;
 import dev.parley.store.view.ClusterEvents.Field;
-import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Hooks;
 import dev.parley.store.view.Hooks.Hook;
 import java.time.Duration;
@@ -63,7 +61,6 @@ public final class HookDelivery implements AutoCloseable {
     private volatile Optional<Thread> runs = Optional.empty();
     private long nodePosition;
     private long epoch;
-    private int formatLevel;
 
     /** Of the newest state that was seen to have no hook, so that it is not searched again. */
     private Optional<Position> withoutHooks = Optional.empty();
@@ -108,7 +105,6 @@ public final class HookDelivery implements AutoCloseable {
                 return;
             }
             long revision = state.position().revision();
-            formatLevel = ClusterState.formatLevel(state);
             List<Hook> hooks = Hooks.all(state, revision).stream()
                     .filter(hook -> Hooks.silence(state, hook.id(), revision).isEmpty())
                     .toList();
@@ -217,7 +213,7 @@ public final class HookDelivery implements AutoCloseable {
 
     /** A lost result is not sent again, because the next attempt replaces it. */
     private void recordResult(RetryQueue line, Hook hook, Event event, String error) {
-        int missed = formatLevel >= EntryCodec.LEVEL_OF_SHARES ? line.missed() : 0;
+        int missed = line.missed();
         var command = new RecordHookResult(
                 hook.id(),
                 hook.revision(),
@@ -225,9 +221,7 @@ public final class HookDelivery implements AutoCloseable {
                 Texts.shortened(error, ERROR_CHARS_MAX),
                 missed,
                 missed == 0 ? 0 : line.countedSinceNanos());
-        if (formatLevel >= command.sinceLevel()) {
-            parts.replica().submit(Submission.of(command), TOLD_WITHIN, result -> {});
-        }
+        parts.replica().submit(Submission.of(command), TOLD_WITHIN, result -> {});
     }
 
     private void tell(List<Deliveries.Change> changes) {

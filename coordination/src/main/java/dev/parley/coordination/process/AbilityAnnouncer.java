@@ -31,7 +31,7 @@ final class AbilityAnnouncer {
         }
         try (StateView view = newest.get()) {
             Optional<LiveMember> self = LiveMembers.find(view, node);
-            if (self.isEmpty() || !Requirements.areAnnounced(view)) {
+            if (self.isEmpty()) {
                 return false;
             }
             boolean known = !self.get().abilities().isEmpty();

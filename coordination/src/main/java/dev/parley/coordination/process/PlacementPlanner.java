@@ -35,7 +35,6 @@ public final class PlacementPlanner {
     private final int commandsMax;
     private final Map<String, LiveMember> there = new HashMap<>();
     private final Set<String> draining;
-    private final boolean abilitiesAnnounced;
     private final Map<Requirements, List<String>> suitable = new HashMap<>();
     private final Map<List<String>, HashRing> rings = new HashMap<>();
     private final List<PlacementCommand> commands = new ArrayList<>();
@@ -49,7 +48,6 @@ public final class PlacementPlanner {
         this.epoch = epoch;
         this.commandsMax = commandsMax;
         this.draining = draining;
-        this.abilitiesAnnounced = Requirements.areAnnounced(view);
         LiveMembers.all(view).forEach(liveMember -> there.put(liveMember.node(), liveMember));
     }
 
@@ -64,7 +62,7 @@ public final class PlacementPlanner {
             List<PlacementCommand> commands, int moves, boolean complete, List<RetrySchedule.Candidate> candidates) {}
 
     /** Everything besides its own entry that decides whether a process needs a command. */
-    private record PlanPremises(Map<String, LiveMember> members, Set<String> draining, boolean abilitiesAnnounced) {}
+    private record PlanPremises(Map<String, LiveMember> members, Set<String> draining) {}
 
     /**
      * @param worklist carries the unsettled processes from one plan to the next
@@ -72,7 +70,7 @@ public final class PlacementPlanner {
      */
     static Plan decide(StateView view, ProcessWorklist worklist, long epoch, Set<String> draining, int commandsMax) {
         var placing = new PlacementPlanner(epoch, view, draining, commandsMax);
-        worklist.update(view, new PlanPremises(placing.there, Set.copyOf(draining), placing.abilitiesAnnounced));
+        worklist.update(view, new PlanPremises(placing.there, Set.copyOf(draining)));
         worklist.entries().forEach(placing::countAndForget);
         for (ProcessEntry entry : worklist.entries()) {
             entry.process().filter(Process::run).ifPresent(process -> placing.place(process, entry.placements()));
@@ -197,8 +195,7 @@ public final class PlacementPlanner {
     private HashRing ringFor(ProcessSpecification specification) {
         List<String> nodes =
                 suitable.computeIfAbsent(Requirements.of(specification), requirements -> there.values().stream()
-                        .filter(member ->
-                                requirements.unmetBy(member, abilitiesAnnounced).isEmpty())
+                        .filter(member -> requirements.unmetBy(member).isEmpty())
                         .map(LiveMember::node)
                         .filter(node -> !draining.contains(node))
                         .toList());
@@ -237,7 +234,7 @@ public final class PlacementPlanner {
 
     private boolean isUnannounced(String node) {
         LiveMember member = there.get(node);
-        return abilitiesAnnounced && member != null && member.abilities().isEmpty();
+        return member != null && member.abilities().isEmpty();
     }
 
     private void withdraw(Placement placement) {

@@ -3,7 +3,6 @@ package dev.parley.coordination.process;
 import dev.parley.store.command.JobCommand;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.StateView;
-import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.JobStatus;
 import java.util.Optional;
 import java.util.Set;
@@ -23,11 +22,7 @@ public record ReplicaJobLog(Replica replica) implements JobLog {
 
     @Override
     public Effects.Effect write(Assignment instance, JobCommand.RunRecord record) {
-        // Jobs must keep running during an upgrade, while older nodes can apply only the plain record.
-        boolean isUpgrading = read(view -> ClusterState.formatLevel(view) < record.sinceLevel())
-                .orElse(false);
-        return new ReplicaEffects(replica, instance.name(), instance.token())
-                .submit(isUpgrading ? record.put() : record);
+        return new ReplicaEffects(replica, instance.name(), instance.token()).submit(record);
     }
 
     private <T> Optional<T> read(Function<StateView, T> reader) {

@@ -3,10 +3,8 @@ package dev.parley.coordination.process;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.coordination.outgoing.UrlHost;
-import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.ProcessSpecification;
 import dev.parley.store.data.MapView;
-import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.LiveMembers;
 import dev.parley.store.view.LiveMembers.LiveMember;
 import dev.parley.store.view.Processes;
@@ -61,17 +59,12 @@ public record Requirements(List<String> labels, String kind, String command, Opt
         return "host:" + host.toLowerCase(Locale.ROOT);
     }
 
-    /** Whether nodes announce their abilities. Until then, only labels decide where a process may run. */
-    static boolean areAnnounced(MapView view) {
-        return ClusterState.formatLevel(view) >= EntryCodec.LEVEL_OF_WORKERS;
-    }
-
     /** Why the process has too few nodes to run on, with what each node lacks. Empty if it has enough, or is stopped. */
     public static Optional<String> whyPending(MapView view, Process process) {
         Requirements requirements = of(process.specification());
         List<LiveMember> members = LiveMembers.all(view);
         List<String> obstacles = members.stream()
-                .flatMap(member -> requirements.unmetBy(member, areAnnounced(view)).stream())
+                .flatMap(member -> requirements.unmetBy(member).stream())
                 .toList();
         int suitable = members.size() - obstacles.size();
         if (!process.run() || suitable >= Math.max(1, process.specification().instances())) {
@@ -94,9 +87,7 @@ public record Requirements(List<String> labels, String kind, String command, Opt
                     Processes.placement(view, process.name(), member.node()).isPresent();
             if (target.isEmpty() ? !isCurrent : target.equals(member.node())) {
                 // A user may name a node that has just joined, and will announce its abilities in a moment.
-                boolean announced = target.isEmpty()
-                        ? areAnnounced(view)
-                        : !member.abilities().isEmpty();
+                boolean announced = target.isEmpty() || !member.abilities().isEmpty();
                 Optional<String> obstacle = !isCurrent && draining.contains(member.node())
                         ? Optional.of("node " + member.node() + " is draining")
                         : requirements.unmetBy(member, announced);
@@ -114,7 +105,7 @@ public record Requirements(List<String> labels, String kind, String command, Opt
         return unmetBy(member, true);
     }
 
-    Optional<String> unmetBy(LiveMember member, boolean announced) {
+    private Optional<String> unmetBy(LiveMember member, boolean announced) {
         return labels.stream()
                 .filter(label -> !member.labels().contains(label))
                 .findFirst()

@@ -73,7 +73,10 @@ final class ConfigVoterTest {
 
     private void register(String... nodes) {
         for (String node : nodes) {
-            submit("n1", new MemberCommand.RegisterMember(node, new UUID(1, node.hashCode()), "http://" + node, 1));
+            submit(
+                    "n1",
+                    new MemberCommand.RegisterMember(
+                            node, new UUID(1, node.hashCode()), "http://" + node, EntryCodec.FORMAT_LEVEL));
         }
     }
 
@@ -90,12 +93,7 @@ final class ConfigVoterTest {
                     throw new Transport.LinkFailure("there is nobody else");
                 });
         Channels channels = Channels.open(
-                alone,
-                () -> true,
-                level -> true,
-                System::nanoTime,
-                System::currentTimeMillis,
-                Thread::startVirtualThread);
+                alone, () -> true, System::nanoTime, System::currentTimeMillis, Thread::startVirtualThread);
         voters.add(channels);
         voters.add(ConfigVoter.start(
                 cluster.replica(node),

@@ -58,9 +58,7 @@ final class DeletionsTest {
         LongSupplier nanos = () -> System.nanoTime() + skippedNanos.get();
         chats.put(node, Chat.open(mesh, directory.resolve(node), nanos, System::currentTimeMillis));
         channels.put(
-                node,
-                Channels.open(
-                        mesh, () -> true, level -> true, nanos, System::currentTimeMillis, Thread::startVirtualThread));
+                node, Channels.open(mesh, () -> true, nanos, System::currentTimeMillis, Thread::startVirtualThread));
     }
 
     private void kill(String node) {

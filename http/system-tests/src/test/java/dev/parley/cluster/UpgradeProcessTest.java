@@ -1,5 +1,6 @@
 package dev.parley.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -23,19 +24,19 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Level 2 of the log's format lets the events of a process carry the trace of the request that they follow from. A cluster in
- * which one node reads level 1 only goes without, and has it from when that node is replaced.
+ * A cluster uses a new format level only from the moment at which its last node reads that level. Until then, the nodes can be replaced
+ * without a refused write, and afterwards the former build is locked out.
  */
 @Tag("extended")
 @Tag("shift-7")
 final class UpgradeProcessTest {
     private static final int NEWEST = EntryCodec.FORMAT_LEVEL;
+    private static final int FORMER = NEWEST - 1;
 
     @TempDir
     Path directory;
@@ -44,7 +45,6 @@ final class UpgradeProcessTest {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final List<ParleyProcess> started = new ArrayList<>();
     private final int port = TestPorts.free(3);
-    private int requests;
 
     @AfterEach
     void close() {
@@ -104,91 +104,46 @@ final class UpgradeProcessTest {
         return levels;
     }
 
-    /** Registers a process under a trace of its own. @return the trace */
-    private String register(int node, String name) {
-        String trace = String.format("%032x", ++requests);
-        String body =
-                "{\"name\":\"" + name + "\",\"kind\":\"heartbeat\",\"arguments\":{\"key\":\"beats/" + name + "\"}}";
-        HttpRequest.Builder request = request(node, "/v1/singletons?timeout=30s")
-                .header("traceparent", "00-" + trace + "-b7ad6b7169203331-01")
-                .POST(HttpRequest.BodyPublishers.ofString(body));
-        ParleyProcess.await("registration of " + name, () -> isCreated(request));
-        return trace;
+    private boolean usesLevel(int node, int level) {
+        String metrics =
+                assertDoesNotThrow(() -> send(request(node, "/metrics"))).body();
+        return metrics.lines().anyMatch(line -> line.matches("parley_format_level(\\{.*})? " + level + "(\\.0)?"));
     }
 
-    /** False while the ensemble elects a leader, because the node that was stopped may have led it. Nothing was applied then. */
-    private boolean isCreated(HttpRequest.Builder request) {
-        try {
-            HttpResponse<String> answer = send(request);
-            if (answer.statusCode() == 503) {
-                return false;
-            }
-            assertEquals(201, answer.statusCode(), answer.body());
-            return true;
-        } catch (IOException unanswered) {
-            throw new AssertionError(unanswered);
-        }
-    }
-
-    /** What the events of a process, as a node lists them, say they follow from. */
-    private List<String> causes(int node, String process) {
-        List<String> causes = new ArrayList<>();
-        for (JsonNode event :
-                json(node, "/v1/events?category=processes&limit=1000").path("events")) {
-            if (event.at("/data/name").asText().equals(process)) {
-                causes.add(event.path("name").asText() + " "
-                        + event.path("correlation_id").asText());
-            }
-        }
-        return causes;
+    private boolean isReady(int node) {
+        return listens(node)
+                && assertDoesNotThrow(() -> send(request(node, "/readyz"))).statusCode() == 200;
     }
 
     @Test
-    @DisplayName("a node that reads only the former format gets nothing newer, and its replacement switches it on")
     void theNewFormatIsUsedOnceEveryNodeReadsIt() throws IOException {
-        Path former = FormerBuild.compile(directory.resolve("former"), 1);
+        Path former = FormerBuild.compile(directory.resolve("former"), FORMER);
         ParleyProcess[] nodes = new ParleyProcess[4];
         for (int node = 1; node <= 3; node++) {
             nodes[node] = started(ParleyProcess.startWith(former, directory, node(node)));
         }
-        ParleyProcess.await("a cluster of the former build", () -> levels(3).equals(List.of(1, 1, 1)));
+        ParleyProcess.await("a cluster of the former build", () -> levels(3).equals(List.of(FORMER, FORMER, FORMER)));
         try (var writes = new BalancedWrites(port, 3)) {
             ParleyProcess.await("writes", () -> writes.written() > 0);
             replace(nodes[1], 1);
-            ParleyProcess.await("one replaced", () -> levels(3).equals(List.of(NEWEST, 1, 1)));
+            ParleyProcess.await("one replaced", () -> levels(3).equals(List.of(NEWEST, FORMER, FORMER)));
             replace(nodes[2], 2);
-            ParleyProcess.await("two replaced", () -> levels(3).equals(List.of(NEWEST, NEWEST, 1)));
+            ParleyProcess.await("two replaced", () -> levels(3).equals(List.of(NEWEST, NEWEST, FORMER)));
             assertEquals(List.of(), writes.refused());
         }
 
-        register(1, "early");
-        List<String> without = List.of("process_registered ", "process_started ");
         for (int node = 1; node <= 3; node++) {
             int each = node;
-            ParleyProcess.await(
-                    "no trace at n" + each, () -> causes(each, "early").equals(without));
-            assertEquals(200, send(request(each, "/readyz")).statusCode(), "n" + each);
+            ParleyProcess.await("the former level at n" + each, () -> isReady(each) && usesLevel(each, FORMER));
         }
 
         ParleyProcess replacement = replace(nodes[3], 3);
         ParleyProcess.await("the newest level everywhere", () -> levels(1).equals(List.of(NEWEST, NEWEST, NEWEST)));
-        ParleyProcess.await("the feature by itself", () -> {
-            String name = "probe" + requests;
-            String trace = register(2, name);
-            ParleyProcess.await("its events", () -> !causes(2, name).isEmpty());
-            return causes(2, name).getFirst().endsWith(trace);
-        });
-        String trace = register(1, "late");
-        List<String> with = List.of("process_registered " + trace, "process_started " + trace);
-        for (int node = 1; node <= 3; node++) {
-            int each = node;
-            ParleyProcess.await(
-                    "the trace at n" + each, () -> causes(each, "late").equals(with));
-        }
+        ParleyProcess.await("the newest level in use", () -> usesLevel(1, NEWEST) && usesLevel(3, NEWEST));
 
         replacement.terminate();
         replacement.awaitExit(ParleyProcess.PATIENCE);
-        register(1, "without-n3");
+        ParleyProcess.await("n1 without n3", () -> isReady(1));
         ParleyProcess back = started(ParleyProcess.startWith(former, directory, node(3)));
         Path log = directory.resolve("data/n3/parley.log");
         ParleyProcess.await("a word about the format", () -> contains(log, "entry-of-newer-format"));

@@ -11,7 +11,6 @@ import dev.parley.fixture.TestCluster;
 import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.store.chat.OwnedHistory;
-import dev.parley.store.command.EntryCodec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,18 +39,10 @@ final class ChatBackupTest {
     }
 
     @Test
-    void encryptedAndContinuousBackupsHaveTheChatOnceTheFormatLevelAllowsIt() throws IOException {
+    void encryptedAndContinuousBackupsHaveTheChat() throws IOException {
         cluster = TestCluster.withRoomFor(1, directory);
-        start(Map.of("cluster.format-level-max", Integer.toString(EntryCodec.LEVEL_OF_LASTING_CHAT - 1)));
-        post("lobby", "first");
-        assertEquals(
-                "none",
-                json("backup --out " + directory.resolve("held")).path("chat").asText());
-
         start(Map.of());
-        ParleyProcess.await(
-                "chat in backups",
-                () -> client.get(cluster.port(1), "/v1/backup").body().contains("lobby"));
+        post("lobby", "first");
         post("private", "deleted");
         assertEquals(
                 204,

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.fixture.DirectoryContents;
 import dev.parley.http.node.directory.NodeDirectory;
 import dev.parley.http.node.directory.NodeIdentity;
 import dev.parley.http.node.directory.OfflineMaintenance;
@@ -22,7 +23,6 @@ import dev.parley.store.chat.ChatCheckpoint;
 import dev.parley.store.chat.OwnedHistory;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.merkle.SetDigest;
-import dev.parley.store.merkle.Sha256;
 import dev.parley.store.proof.RevisionTree;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.table.Checkpoint;
@@ -139,7 +139,7 @@ final class InterruptedToolsTest {
     /** @param tool returns the last revision that it has kept */
     private void interruptEverywhere(String remedy, ToLongFunction<Path> tool) throws IOException {
         Files.createDirectories(data());
-        Map<Path, Bytes> before = withoutLocks(contents(data()));
+        Map<Path, Bytes> before = withoutLocks(DirectoryContents.of(data()));
         long kept = tool.applyAsLong(new ObservedFiles(this::saveCrash).wrap(data()));
         SetDigest expected = finishedState(data());
 
@@ -172,7 +172,7 @@ final class InterruptedToolsTest {
 
     private synchronized void saveCrash() {
         try {
-            Map<Path, Bytes> contents = contents(data());
+            Map<Path, Bytes> contents = DirectoryContents.of(data());
             Path crash = directory.resolve("crash-" + crashes.size());
             if (crashes.putIfAbsent(contents, crash) == null) {
                 for (Path file : walk(data())) {
@@ -182,19 +182,6 @@ final class InterruptedToolsTest {
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
-    }
-
-    /** The hash of each file, and no bytes for each directory. */
-    private static Map<Path, Bytes> contents(Path data) throws IOException {
-        Map<Path, Bytes> contents = new TreeMap<>();
-        for (Path file : walk(data)) {
-            contents.put(
-                    data.relativize(file),
-                    Files.isDirectory(file)
-                            ? Bytes.EMPTY
-                            : Bytes.wrap(Sha256.begin().digest(Files.readAllBytes(file))));
-        }
-        return contents;
     }
 
     /** Leaves out what any process creates by merely opening the directory. */

@@ -1,9 +1,14 @@
 package dev.parley.released;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.coordination.zookeeper.connection.DerivedPassword;
 import dev.parley.fixture.TestCluster;
+import dev.parley.http.cli.fixture.CommandRun;
+import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.store.command.EntryCodec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
@@ -19,8 +25,6 @@ import org.apache.zookeeper.server.ZooKeeperServerMain;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * All nodes of an old cluster were killed, and start with today's program and their former settings. The addresses of the nodes are part
@@ -35,9 +39,61 @@ final class ReleasedClusterTest {
     @TempDir
     Path directory;
 
-    @ParameterizedTest
-    @ValueSource(strings = {"e7c9db6/three-nodes", "d2b292a0/three-nodes", "7f7f2fdb/reused-server-id"})
-    void aClusterWithEmbeddedServersOpensWhole(String recording) throws IOException {
+    /** The third member never starts, and its format level cannot even store who has asked for its removal. */
+    @Test
+    void aDeadMemberOfTheFirstReleaseIsRemoved() throws IOException {
+        ReleasedDataFixture release = ReleasedDataFixture.of("e7c9db6/three-nodes");
+        release.unpackData(directory);
+        try (TestCluster cluster = recordedCluster()) {
+            start(cluster, 1);
+            start(cluster, 2);
+            ReleasedDataClient first = client(cluster, 1);
+            ReleasedDataNode.await(
+                    "remedy",
+                    () -> first.get("/v1/status").path("waiting_for").asText().contains("without n3; start"));
+            assertTrue(cluster.node(1).waitsFor().endsWith("parley members remove"), cluster.node(1)::waitsFor);
+            assertEquals(503, first.send("GET", "/readyz").status());
+            assertEquals(503, first.sendJson("PUT", "/v1/kv/new", "1").status());
+
+            // The removal is refused until the session of the killed node has expired.
+            ReleasedDataNode.await(
+                    "removal", () -> new CommandRun(cluster.port(1), "members remove n3", new byte[0]).exitCode() == 0);
+
+            cluster.awaitReady(1);
+            release.dataAnswers().assertSame(first, "n1");
+        }
+    }
+
+    @Test
+    void aClusterOfTheFirstReleaseOpensWhole() throws IOException {
+        assertOpensWhole("e7c9db6/three-nodes", cluster -> {});
+    }
+
+    @Test
+    void aClusterOfVersion10OpensWhole() throws IOException {
+        assertOpensWhole("d2b292a0/three-nodes", cluster -> {});
+    }
+
+    /** After a restore, version 1.4 gave a promoted node the server id of a lost founder. */
+    @Test
+    void aClusterWithAReusedServerIdOpensWholeAndRefusesTheLostFounder() throws IOException {
+        assertOpensWhole("7f7f2fdb/reused-server-id", cluster -> {
+            Map<String, String> lostFounder = assertDoesNotThrow(() -> settings(1));
+            lostFounder.putAll(Map.of(
+                    "node.id",
+                    "n4",
+                    "http.port",
+                    Integer.toString(cluster.port(4)),
+                    "zookeeper.embedded.server-id",
+                    "3"));
+            cluster.start(4, lostFounder);
+            String refusal = assertThrows(StartFailure.class, () -> cluster.awaitReady(4))
+                    .getMessage();
+            assertTrue(refusal.contains("server id 3 belongs to a node that was promoted"), refusal);
+        });
+    }
+
+    private void assertOpensWhole(String recording, Consumer<TestCluster> furtherChecks) throws IOException {
         ReleasedDataFixture release = ReleasedDataFixture.of(recording);
         release.unpackData(directory);
         try (TestCluster cluster = recordedCluster()) {
@@ -50,6 +106,7 @@ final class ReleasedClusterTest {
                                     .asInt()
                             == NODES.size());
             assertContinuesWithoutFirstNode(cluster);
+            furtherChecks.accept(cluster);
         }
     }
 
@@ -126,13 +183,13 @@ final class ReleasedClusterTest {
     private TestCluster recordedCluster() throws IOException {
         return TestCluster.atPort(Integer.parseInt(setting(1, "http.port")), directory)
                 .withoutCommonSecret()
+                .set("logging.file", "-")
                 .set("cluster.secret", setting(1, "cluster.secret"));
     }
 
     private void start(TestCluster cluster, int node) throws IOException {
         Map<String, String> settings = settings(node);
         if (settings.remove("join") != null) {
-            cluster.awaitReady(1);
             settings.putAll(cluster.joining(node, 1));
         }
         cluster.start(node, settings);

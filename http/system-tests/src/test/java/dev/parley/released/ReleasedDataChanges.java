@@ -54,7 +54,6 @@ final class ReleasedDataChanges implements AutoCloseable {
     private final Queue<String> violations = new ConcurrentLinkedQueue<>();
     private final Thread rounds;
     private volatile String lastRefusal = "";
-    private volatile boolean isSerial;
     private volatile boolean stopping;
 
     ReleasedDataChanges(List<ReleasedDataClient> nodes) {
@@ -87,22 +86,6 @@ final class ReleasedDataChanges implements AutoCloseable {
                 ReleasedDataNode.isInTime(() -> hasProgressed() || !violations.isEmpty()),
                 () -> "only " + succeeded + " succeeded; " + lastRefusal);
         assertEquals(List.of(), List.copyOf(violations));
-    }
-
-    /** Waits for format level 20, and from then on tolerates none of the faults of version 1.3. */
-    void requireSerialChanges() {
-        String rollback = "{\"path\":\"" + LAYER + "fixed\",\"revision\":" + firstRevision + ",\"comment\":\"%s\"}";
-        // Another body is refused only once an empty rollback has recorded the key.
-        ReleasedDataNode.await("key of an empty rollback", () -> nodes.getFirst()
-                .sendJson(
-                        "POST",
-                        "/v1/config-rollbacks",
-                        rollback.formatted(UUID.randomUUID()),
-                        "Idempotency-Key",
-                        "empty")
-                .body()
-                .contains("idempotency-key-reused"));
-        isSerial = true;
     }
 
     /** Ends the rounds, and returns the revisions of all acknowledged changes of entries. */
@@ -145,24 +128,20 @@ final class ReleasedDataChanges implements AutoCloseable {
                 });
             }
         }
-        // In version 1.3, the same change can lose in every round.
+        // Otherwise, a change that a restart has interrupted would have to wait for its next turn at that node.
         failed.stream().filter(attempt -> !succeeded.contains(attempt)).forEach(attempt -> change(attempt, round));
     }
 
     /** Sends a change, and repeats it at the next node, which may run the other version. Returns whether the first node acknowledged it. */
     private boolean change(Attempt attempt, int round) {
-        boolean isStrict = isSerial;
         String request = KINDS.get(attempt.kind())
                 .replace("ROUND", Integer.toString(round))
                 .replace("FIRST", Long.toString(firstRevision))
                 .replace("SEALED", sealed);
         String key = UUID.randomUUID().toString();
-        Optional<JsonNode> first = send(attempt.node(), request, key, isStrict);
-        Optional<JsonNode> second = send((attempt.node() + 1) % nodes.size(), request, key, isStrict);
-        // Version 1.3 ignores the key of a rollback that finds nothing to propose.
-        List<JsonNode> results = Stream.concat(first.stream(), second.stream())
-                .filter(result -> isStrict || result.has("proposal"))
-                .toList();
+        Optional<JsonNode> first = send(attempt.node(), request, key);
+        Optional<JsonNode> second = send((attempt.node() + 1) % nodes.size(), request, key);
+        List<JsonNode> results = Stream.concat(first.stream(), second.stream()).toList();
         if (results.stream().map(result -> result.path("revision")).distinct().count() > 1) {
             violations.add(request + " and its repetition got " + results);
         }
@@ -171,7 +150,7 @@ final class ReleasedDataChanges implements AutoCloseable {
     }
 
     /** Empty unless the change was acknowledged. */
-    private Optional<JsonNode> send(int node, String request, String key, boolean isStrict) {
+    private Optional<JsonNode> send(int node, String request, String key) {
         String[] parts = request.split(" ", 3);
         String target = parts[1] + (parts[1].contains("?") ? "&" : "?") + TIMEOUT;
         Answer answer;
@@ -189,8 +168,7 @@ final class ReleasedDataChanges implements AutoCloseable {
         }
         String refusal = request + " through node " + (node + 1) + " got " + answer;
         lastRefusal = refusal;
-        // Version 1.3 refuses a change that others have overtaken with 409.
-        if (answer.status() != 503 && answer.status() != 504 && (isStrict || answer.status() != 409)) {
+        if (answer.status() != 503 && answer.status() != 504) {
             violations.add(refusal);
         }
         return Optional.empty();

@@ -63,6 +63,14 @@ record ReleasedDataClient(int port) {
         }
     }
 
+    boolean isReady() {
+        try {
+            return send("GET", "/readyz").status() == 200;
+        } catch (UncheckedIOException notYet) {
+            return false;
+        }
+    }
+
     void download(String path, Path file) throws IOException {
         try (var body = URI.create("http://127.0.0.1:" + port + path).toURL().openStream()) {
             Files.copy(body, file);

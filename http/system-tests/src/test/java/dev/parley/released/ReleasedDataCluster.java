@@ -3,46 +3,53 @@ package dev.parley.released;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.parley.http.TestPorts;
+import dev.parley.fixture.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Three nodes, each of which runs a released build or today's. */
+/** Three nodes, each of which runs a released build as a process, or today's build in the test's JVM. */
 final class ReleasedDataCluster implements AutoCloseable {
     static final int NODES = 3;
     static final String CHAT = "/v1/chat/rooms/upgrade/messages";
     private static final String CHANNEL = "/v1/channels/upgrade/messages";
 
-    private final Path directory;
-    private final ReleasedDataFixture release;
-    private final Map<String, String> environment;
-    private final int port = TestPorts.free(NODES + 1);
-    private final ReleasedDataNode[] running = new ReleasedDataNode[NODES + 2];
-    private final List<ReleasedDataClient> clients = IntStream.range(port, port + NODES)
-            .mapToObj(ReleasedDataClient::new)
-            .toList();
-
-    private final List<String> said = new ArrayList<>();
-    private boolean lastNodeJoins;
-
-    ReleasedDataCluster(Path directory, ReleasedDataFixture release) throws IOException {
-        this(directory, release, Map.of());
+    enum Build {
+        RELEASED,
+        TODAY
     }
 
-    /** @param environment further variables of all nodes */
-    ReleasedDataCluster(Path directory, ReleasedDataFixture release, Map<String, String> environment)
-            throws IOException {
-        this.environment = environment;
+    private final Path directory;
+    private final String jar;
+    private final TestCluster today;
+    private final Map<Integer, ReleasedDataNode> released = new HashMap<>();
+    private final List<ReleasedDataClient> clients;
+    private final List<String> said = new ArrayList<>();
+    private final Map<String, String> commonSettings;
+
+    ReleasedDataCluster(Path directory, ReleasedDataFixture release) {
         this.directory = directory;
-        this.release = release;
-        Files.writeString(directory.resolve("secret"), "the-secret-of-this-test-alone\n");
+        jar = release.classPath();
+        today = TestCluster.withRoomFor(NODES, directory);
+        clients = IntStream.rangeClosed(1, NODES)
+                .mapToObj(node -> new ReleasedDataClient(today.port(node)))
+                .toList();
+        commonSettings = release.settings();
+        commonSettings.put("cluster.id", "upgraded");
+        commonSettings.put("processes.commands", ReleasedDataWrites.COMMAND);
+        commonSettings.put("logging.file", "-");
+    }
+
+    String releasedJar() {
+        return jar;
     }
 
     List<ReleasedDataClient> clients() {
@@ -55,17 +62,19 @@ final class ReleasedDataCluster implements AutoCloseable {
                 .collect(Collectors.joining(","));
     }
 
-    ReleasedDataNode node(int node) {
-        return running[node];
+    /** What the node has printed in all its runs with the released build. */
+    List<String> releasedOutput(int node) throws IOException {
+        return Files.readAllLines(output(node));
+    }
+
+    private Path output(int node) {
+        return directory.resolve("n" + node + ".out");
     }
 
     @Override
     public void close() {
-        for (ReleasedDataNode node : running) {
-            if (node != null) {
-                node.close();
-            }
-        }
+        today.close();
+        released.values().forEach(ReleasedDataNode::close);
     }
 
     /** Of node 1 to 3. */
@@ -73,66 +82,49 @@ final class ReleasedDataCluster implements AutoCloseable {
         return clients.get(node - 1);
     }
 
-    /** The last node joins from now on, and the list of peers names a lost founder at another address in its place. */
-    void loseLastFounder() {
-        lastNodeJoins = true;
-    }
-
-    private List<String> ensembleFlags(int node) {
-        if (lastNodeJoins && node == NODES) {
-            return List.of("--join=http://127.0.0.1:" + port);
+    /** Stops the node if it is running, and starts it without waiting for it. */
+    void start(int node, Build build, Map<String, String> further) {
+        stop(node);
+        Map<String, String> settings = new HashMap<>(commonSettings);
+        settings.putAll(today.founding(node, NODES));
+        settings.putAll(further);
+        if (build == Build.TODAY) {
+            today.start(node, settings);
+            return;
         }
-        String peers = IntStream.rangeClosed(1, NODES)
-                .mapToObj(peer -> {
-                    int http = port + (lastNodeJoins && peer == NODES ? NODES : peer - 1);
-                    return peer + "=127.0.0.1:" + (http + 15_000) + ":" + (http + 20_000) + ":" + (http + 10_000) + "/"
-                            + http;
-                })
-                .collect(Collectors.joining(","));
-        return List.of(
-                "--zookeeper.embedded.server-id=" + Math.min(node, NODES), "--zookeeper.embedded.peers=" + peers);
+        settings.put("node.id", "n" + node);
+        settings.put("cluster.secret-file", today.secretFile().toString());
+        settings.put("http.port", Integer.toString(today.port(node)));
+        settings.put("data.directory", today.data(node).toString());
+        List<String> arguments = new ArrayList<>(List.of("node"));
+        settings.forEach((name, value) -> arguments.add("--" + name + "=" + value));
+        released.put(
+                node, ReleasedDataNode.start(jar, today.port(node), output(node), arguments.toArray(String[]::new)));
     }
 
-    /** @param node 4 is the {@linkplain #loseLastFounder lost founder} */
-    void start(int node, String classPath, String... settings) {
-        List<String> arguments = new ArrayList<>(List.of(
-                "node",
-                "--node.id=n" + node,
-                "--cluster.id=upgraded",
-                "--cluster.secret-file=" + directory.resolve("secret"),
-                "--http.port=" + (port + node - 1),
-                "--data.directory=" + directory.resolve("n" + node),
-                "--logging.file=-"));
-        arguments.addAll(ensembleFlags(node));
-        arguments.addAll(List.of(settings));
-        running[node] = ReleasedDataNode.start(
-                classPath,
-                ReleasedDataNode.MAIN,
-                environment,
-                port + node - 1,
-                directory.resolve("n" + node + ".out"),
-                release.withSettings(arguments.toArray(String[]::new)));
+    void start(int node, Build build) {
+        start(node, build, Map.of());
     }
 
-    void startAll(String classPath, String... settings) {
-        for (int node = 1; node <= NODES; node++) {
-            start(node, classPath, settings);
-        }
-        for (int node = 1; node <= NODES; node++) {
-            running[node].ready();
-        }
+    void awaitReady(int node) {
+        Optional.ofNullable(released.get(node)).ifPresentOrElse(ReleasedDataNode::ready, () -> today.awaitReady(node));
     }
 
-    void restart(int node, String classPath, String... settings) {
-        running[node].stop();
-        start(node, classPath, settings);
-        running[node].ready();
+    void stop(int node) {
+        today.stop(node);
+        Optional.ofNullable(released.remove(node)).ifPresent(ReleasedDataNode::stop);
     }
 
-    void restore(String classPath, Path backup, String target) {
+    void startAll(Build build) {
+        IntStream.rangeClosed(1, NODES).forEach(node -> start(node, build));
+        IntStream.rangeClosed(1, NODES).forEach(this::awaitReady);
+    }
+
+    /** Restores a backup with the released build. */
+    void restore(Path backup, String target) {
         try (ReleasedDataNode restore = ReleasedDataNode.start(
-                classPath,
-                port,
+                jar,
+                0,
                 directory.resolve("restore.out"),
                 "restore",
                 backup.toString(),

@@ -1,54 +1,42 @@
 package dev.parley.released;
 
 import static dev.parley.released.ReleasedDataCluster.NODES;
-import static dev.parley.released.ReleasedDataWrites.COMMAND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.parley.released.ReleasedDataCluster.Build;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** With the format level held, all nodes go from a recent release to today's build, take writes of every kind, and go back. */
+/** With the format level held, all nodes go from the newest release to today's build, take writes of every kind, and go back. */
 @Tag("extended")
-@ParameterizedClass
-@MethodSource("dev.parley.released.ReleasedDataFixture#recent")
 final class ReleasedDataDowngradeTest {
     private static final String SERVICE = "upgraded";
     private static final String ROLLED_OUT = SERVICE + "/prod/pool";
 
-    private final ReleasedDataFixture release;
-    private final String released;
-    private final String today = ReleasedDataNode.today();
-
     @TempDir
     Path directory;
 
-    ReleasedDataDowngradeTest(ReleasedDataFixture release) {
-        this.release = release;
-        released = release.classPath();
-    }
-
     @Test
     void anUpgradeIsRevertedWithoutLoss() throws IOException {
-        try (var cluster = new ReleasedDataCluster(directory, release)) {
-            cluster.startAll(released, COMMAND);
+        try (var cluster = new ReleasedDataCluster(directory, ReleasedDataFixture.newest())) {
+            cluster.startAll(Build.RELEASED);
             ReleasedDataClient first = cluster.client(1);
             ReleasedDataWrites.createAdministrator(first);
             ReleasedDataNode.await(
                     "registration of all nodes", () -> formatLevels(first).size() == NODES);
             List<String> levels = formatLevels(first);
-            String hold = "--cluster.format-level-max=" + levels.getFirst();
+            Map<String, String> hold = Map.of("cluster.format-level-max", levels.getFirst());
 
-            replace(cluster, 1, today, COMMAND, hold);
+            replace(cluster, 1, Build.TODAY, hold);
             var mixed = ReleasedDataWrites.through(first, "mixed");
-            replace(cluster, 2, today, COMMAND, hold);
-            replace(cluster, 3, today, COMMAND, hold);
+            replace(cluster, 2, Build.TODAY, hold);
+            replace(cluster, 3, Build.TODAY, hold);
             assertEquals(levels, formatLevels(first));
             assertEquals(
                     levels.getFirst(),
@@ -78,16 +66,16 @@ final class ReleasedDataDowngradeTest {
                     first.get(ReleasedDataCluster.CHAT + "?after=" + position).findValuesAsText("text"),
                     "the release resumes from a position of today's build");
             assertChatWasReadable(cluster);
-            cluster.restore(released, backup, "restored");
+            cluster.restore(backup, "restored");
         }
     }
 
     /** A node that could not read its chat would copy it from the others, which would hide the incompatibility. */
-    private static void assertChatWasReadable(ReleasedDataCluster cluster) {
+    private static void assertChatWasReadable(ReleasedDataCluster cluster) throws IOException {
         for (int node = 1; node <= NODES; node++) {
             assertEquals(
                     List.of(),
-                    cluster.node(node).completeLines().stream()
+                    cluster.releasedOutput(node).stream()
                             .filter(line -> line.matches(".*level=(WARN|ERROR) .*logger=ChatHistory .*"))
                             .toList());
         }
@@ -95,14 +83,18 @@ final class ReleasedDataDowngradeTest {
 
     private void goBackDuringRollout(ReleasedDataCluster cluster) throws IOException {
         try (var canary = new ReleasedDataInstance(
-                        directory.resolve("canary"), today, cluster.endpoints(), SERVICE + "/prod", "zone=a");
+                        directory.resolve("canary"),
+                        ReleasedDataNode.today(),
+                        cluster.endpoints(),
+                        SERVICE + "/prod",
+                        "zone=a");
                 var load = new ReleasedDataLoad(cluster.clients())) {
             canary.awaitRunning("1-1");
             ReleasedDataRollout.start(cluster.client(1), ROLLED_OUT, "2");
             canary.awaitRunning("2-1");
 
             for (int node = NODES; node >= 1; node--) {
-                replace(cluster, node, released, COMMAND);
+                replace(cluster, node, Build.RELEASED, Map.of());
             }
             load.awaitProgress();
             load.finish();
@@ -114,16 +106,17 @@ final class ReleasedDataDowngradeTest {
 
     /** The release must also rebuild its tables from what today's build has written. */
     private void rebuildTables(ReleasedDataCluster cluster) throws IOException {
-        cluster.node(3).stop();
+        cluster.stop(3);
         Files.move(directory.resolve("n3/tables"), directory.resolve("n3-tables"));
-        replace(cluster, 3, released, COMMAND);
+        replace(cluster, 3, Build.RELEASED, Map.of());
         cluster.allHoldTheSame("after node 3 has rebuilt its tables");
     }
 
-    private void replace(ReleasedDataCluster cluster, int node, String build, String... settings) {
-        cluster.restart(node, build, settings);
+    private void replace(ReleasedDataCluster cluster, int node, Build build, Map<String, String> settings) {
+        cluster.start(node, build, settings);
+        cluster.awaitReady(node);
         awaitAllCurrent(cluster);
-        cluster.allHoldTheSame("after the " + (build.equals(today) ? "upgrade" : "downgrade") + " of node " + node);
+        cluster.allHoldTheSame("after the " + (build == Build.TODAY ? "upgrade" : "downgrade") + " of node " + node);
     }
 
     /** A linearizable read shows that a node is past any election, and has applied all earlier writes. */

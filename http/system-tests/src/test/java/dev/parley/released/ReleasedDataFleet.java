@@ -1,26 +1,22 @@
 package dev.parley.released;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Two services whose instances, {@code parley run} of a release and of today, keep running while their cluster is upgraded.
- * Roll-outs of {@code pool} span the upgrade, and one of {@code timeout} follows it. The profiles {@code eu} and {@code us} override
- * {@code timeout}.
+ * Two services whose instances, {@code parley run} of a release, keep running while their cluster is upgraded. A good and a bad
+ * roll-out of {@code pool} span the upgrade.
  */
 final class ReleasedDataFleet implements AutoCloseable {
     private static final String ROLLOUTS = "/v1/config-rollouts";
@@ -89,22 +85,6 @@ final class ReleasedDataFleet implements AutoCloseable {
         assertRan(List.of("1-1"), bystanderOf(canary));
     }
 
-    /** A client of version 1.1 does not say how it ends. Nodes of that version would hand the value to the other instance. */
-    void assertUnknownEndingPausesBadRollout() {
-        ReleasedDataInstance canary = canaryOf(bad);
-        String other = bystanderOf(canary);
-        canary.stop();
-        assertEnds(bad, "paused");
-        assertEquals("departures", rollout(bad).path("cause").asText());
-        assertRan(List.of("1-1"), other);
-
-        assertEquals(200, node.send("POST", ROLLOUTS + "/" + bad + ":continue").status());
-        instance(other).awaitRunning("2-1");
-        instance(other).killProgram();
-        assertEnds(bad, "stopped");
-        assertRan(List.of("1-1", "2-1", "1-1"), other);
-    }
-
     private static String bystanderOf(ReleasedDataInstance canary) {
         return canary.name().equals("seats-a") ? "seats-b" : "seats-a";
     }
@@ -112,100 +92,6 @@ final class ReleasedDataFleet implements AutoCloseable {
     private ReleasedDataInstance canaryOf(String id) {
         awaitWhileRunning(id, rollout -> rollout.path("reports").size() == 1);
         return instance(rollout(id).at("/reports/0/client").asText());
-    }
-
-    /** Leaves a good and a bad roll-out of version 1.0 running, each with a canary of either version. */
-    void startBeforeUpgrade(String releasedBuild) throws IOException {
-        storeLayers();
-        for (String service : SERVICES) {
-            start(service + "-today", ReleasedDataNode.today(), service + "/prod,eu", "zone=a");
-            start(service + "-a", releasedBuild, service + "/prod", "zone=a");
-            start(service + "-b", releasedBuild, service + "/prod", "zone=b");
-        }
-        start("tickets-us", releasedBuild, "tickets/prod,us", "zone=b");
-        awaitFirstReports();
-
-        // A canary that is not ready holds the stage for as long as the upgrade takes.
-        instance("tickets-a").makeUnready("2-1");
-        good = startRollout("""
-                {"changes":[{"path":"tickets/prod/pool","value":2}],"stages":[{"labels":"zone=a","for":"2s"}]}""");
-        bad = startRollout("""
-                {"changes":[{"path":"seats/prod/pool","value":2}],"stages":[{"labels":"zone=a","for":"720h"}],
-                 "stop_when":{"rejected":2}}""");
-        instance("tickets-a").awaitRunning("2-1");
-        awaitApplied(good, 1);
-        awaitApplied(bad, 2);
-    }
-
-    void assertRolloutsEndByFormerRules() throws IOException {
-        ReleasedDataNode.await(
-                "format level with targets", () -> plannedTargets().isObject());
-        for (String id : List.of(good, bad)) {
-            JsonNode rollout = rollout(id);
-            assertEquals("running", rollout.path("state").asText(), rollout::toString);
-            assertFalse(rollout.has("targets"), rollout::toString);
-        }
-
-        // Today's rules would pick this instance, whose target the stage has missed, and wait for it.
-        instance("tickets-us").makeUnready("2-1");
-        instance("tickets-a").makeReady("2-1");
-        instance("seats-a").makeUnready("2-1");
-        instance("seats-today").makeUnready("2-1");
-        assertEnds(good, "finished");
-        instance("tickets-us").makeReady("2-1");
-        assertEnds(bad, "stopped");
-
-        assertRan(List.of("1-1", "2-1"), "tickets-today", "tickets-a", "tickets-b", "tickets-us");
-        assertRan(List.of("1-1", "2-1", "1-1"), "seats-today", "seats-a");
-        assertRan(List.of("1-1"), "seats-b");
-    }
-
-    /** All instances that can try this value are of version 1.0. */
-    void assertReleasedClientsGetTodaysRules() throws IOException {
-        awaitCensus();
-        Map<ReleasedDataInstance, String> newValues = Map.of(
-                instance("tickets-a"), "2-2",
-                instance("tickets-b"), "2-2",
-                instance("seats-a"), "1-2",
-                instance("seats-b"), "1-2");
-        for (var entry : newValues.entrySet()) {
-            entry.getKey().makeUnready(entry.getValue());
-        }
-        Predicate<ReleasedDataInstance> hasValue =
-                instance -> instance.runs(Objects.requireNonNull(newValues.get(instance)));
-        String id = startRollout(timeoutRollout());
-
-        ReleasedDataNode.await(
-                "two canaries",
-                () -> newValues.keySet().stream().filter(hasValue).count() >= 2);
-        Set<String> canaries = Set.copyOf(rollout(id).path("reports").findValuesAsText("client"));
-        assertEquals(
-                List.of("seats", "tickets"),
-                canaries.stream().map(name -> name.split("-")[0]).sorted().toList(),
-                "the services of the canaries " + canaries);
-        List<Map.Entry<ReleasedDataInstance, String>> others = new ArrayList<>();
-        for (var entry : newValues.entrySet()) {
-            ReleasedDataInstance instance = entry.getKey();
-            assertEquals(canaries.contains(instance.name()), hasValue.test(instance), instance.name());
-            if (canaries.contains(instance.name())) {
-                instance.makeReady(entry.getValue());
-            } else {
-                others.add(entry);
-            }
-        }
-
-        // The second stage includes every client, so this crash would stop the roll-out on nodes of version 1.0.
-        awaitWhileRunning(id, rollout -> newValues.keySet().stream().allMatch(hasValue));
-        instance("tickets-us").crash();
-        for (var entry : others) {
-            entry.getKey().makeReady(entry.getValue());
-        }
-        assertEnds(id, "finished");
-        assertEquals(
-                newValues.keySet().stream().map(ReleasedDataInstance::name).collect(Collectors.toSet()),
-                Set.copyOf(rollout(id).path("reports").findValuesAsText("client")),
-                "the instances that had a say");
-        assertRan(List.of("1-1", "2-1"), "tickets-today");
     }
 
     private void awaitFirstReports() {
@@ -262,10 +148,6 @@ final class ReleasedDataFleet implements AutoCloseable {
 
     private JsonNode rollout(String id) {
         return node.get(ROLLOUTS + "/" + id);
-    }
-
-    private void awaitApplied(String id, int clients) {
-        awaitWhileRunning(id, rollout -> rollout.at("/clients/applied").asInt() == clients);
     }
 
     private void awaitWhileRunning(String id, Predicate<JsonNode> condition) {

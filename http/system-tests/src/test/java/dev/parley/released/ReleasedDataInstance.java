@@ -20,7 +20,7 @@ final class ReleasedDataInstance implements AutoCloseable {
 
     /**
      * @param directory is created, and its name is the client's name
-     * @param target the application and its profiles, such as {@code orders/prod,eu}
+     * @param target the application and its environments, such as {@code orders/prod,eu}
      */
     ReleasedDataInstance(Path directory, String classPath, String endpoints, String target, String label)
             throws IOException {
@@ -34,7 +34,7 @@ final class ReleasedDataInstance implements AutoCloseable {
                 "run",
                 target.substring(0, target.indexOf('/')),
                 "--env=" + target.substring(target.indexOf('/') + 1),
-                "--instance=" + name + "," + label,
+                "--client=" + name + "," + label,
                 "--endpoint=" + endpoints,
                 "--splay=0s",
                 "--ready=" + READY,
@@ -72,18 +72,8 @@ final class ReleasedDataInstance implements AutoCloseable {
         Files.delete(directory.resolve("unready-" + values));
     }
 
-    void stop() {
-        run.stop();
-    }
-
     void killProgram() {
         ProcessHandle.of(Long.parseLong(lines("pid").getFirst())).orElseThrow().destroyForcibly();
-    }
-
-    /** Kills the program, and waits until {@code run} has reported that and ended. */
-    void crash() {
-        killProgram();
-        ReleasedDataNode.await("end of " + name, () -> !run.isAlive());
     }
 
     private List<String> lines(String file) {

@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -49,16 +48,6 @@ final class ReleasedDataNode implements AutoCloseable {
     }
 
     static ReleasedDataNode start(String classPath, String main, int port, Path output, String... arguments) {
-        return start(classPath, main, Map.of(), port, output, arguments);
-    }
-
-    static ReleasedDataNode start(
-            String classPath,
-            String main,
-            Map<String, String> environment,
-            int port,
-            Path output,
-            String... arguments) {
         List<String> command = TestProgram.java(classPath, main);
         command.addAll(List.of(arguments));
         var builder = new ProcessBuilder(command)
@@ -66,7 +55,6 @@ final class ReleasedDataNode implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
         builder.environment().keySet().removeIf(name -> name.startsWith("PARLEY_"));
-        builder.environment().putAll(environment);
         if (classPath.equals(today())) {
             builder.environment().putAll(BusyMachine.ENVIRONMENT);
         }
@@ -79,7 +67,7 @@ final class ReleasedDataNode implements AutoCloseable {
 
     /** Waits until it serves reads and writes. */
     ReleasedDataClient ready() {
-        boolean inTime = isInTime(() -> !process.isAlive() || isReady());
+        boolean inTime = isInTime(() -> !process.isAlive() || client.isReady());
         if (!process.isAlive()) {
             throw new AssertionError("the node ended with exit code " + process.exitValue() + ": " + printed());
         }
@@ -87,18 +75,6 @@ final class ReleasedDataNode implements AutoCloseable {
             throw new AssertionError("the node was not ready within " + PATIENCE + ": " + printed());
         }
         return client;
-    }
-
-    private boolean isReady() {
-        try {
-            return client.send("GET", "/readyz").status() == 200;
-        } catch (UncheckedIOException notYet) {
-            return false;
-        }
-    }
-
-    boolean isAlive() {
-        return process.isAlive();
     }
 
     /** Waits for something that this process must do, and shows its output if it does not. */
@@ -169,7 +145,7 @@ final class ReleasedDataNode implements AutoCloseable {
             if (System.nanoTime() > deadline) {
                 return false;
             }
-            LockSupport.parkNanos(100_000_000);
+            LockSupport.parkNanos(50_000_000);
         }
         return true;
     }

@@ -3,55 +3,82 @@ package dev.parley.released;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.parley.http.TestPorts;
-import java.io.IOException;
-import java.nio.file.Files;
+import dev.parley.fixture.TestCluster;
+import dev.parley.http.cli.fixture.CommandRun;
 import java.nio.file.Path;
-import java.util.stream.Stream;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a released build wrote to disk is opened by today's, and all of it is there. */
+/**
+ * What a released build wrote to disk is opened by today's, and all of it is there. The cases mostly wait for the sessions of
+ * the killed nodes to expire, so they run side by side.
+ */
 @Tag("extended")
+@Execution(ExecutionMode.CONCURRENT)
 final class ReleasedDataTest {
     @TempDir
     Path directory;
 
-    private final int port = TestPorts.free(1);
+    private TestCluster cluster;
+    private Path data;
 
-    private ReleasedDataNode parley(String... arguments) {
-        return ReleasedDataNode.start(ReleasedDataNode.today(), port, directory.resolve("printed"), arguments);
+    @BeforeEach
+    void open() {
+        cluster = TestCluster.withRoomFor(1, directory)
+                .withoutCommonSecret()
+                .withSealingKey()
+                .set("logging.file", "-");
+        data = cluster.data(1);
     }
 
-    private ReleasedDataNode dev(ReleasedDataFixture release, Path data, String... flags) {
-        Stream<String> command =
-                Stream.of("dev", "--port", Integer.toString(port), "--data", data.toString(), "--logging.file=-");
-        return parley(
-                release.withSettings(Stream.concat(command, Stream.of(flags)).toArray(String[]::new)));
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    /** Starts or restarts the node under the name that {@code parley dev} gave it. */
+    private ReleasedDataClient start(ReleasedDataFixture release, Map<String, String> further) {
+        Map<String, String> settings = release.settings();
+        settings.put("node.id", "dev");
+        settings.putAll(further);
+        cluster.start(1, settings);
+        cluster.awaitReady(1);
+        return new ReleasedDataClient(cluster.port(1));
+    }
+
+    private ReleasedDataClient start(ReleasedDataFixture release) {
+        return start(release, Map.of());
+    }
+
+    /** Runs a command that must succeed, and returns its output. */
+    private String parley(String line) {
+        return new CommandRun(cluster.port(1), line, new byte[0]).output();
     }
 
     /** The node was killed while part of its state was in ZooKeeper's log alone. */
     @ParameterizedTest
     @MethodSource("dev.parley.released.ReleasedDataFixture#all")
     void theDataDirectoryOfALoneNodeIsOpenedWhole(ReleasedDataFixture release) {
-        Path data = directory.resolve("data");
         release.unpackData(data);
-        try (ReleasedDataNode process = dev(release, data)) {
-            ReleasedDataClient node = process.ready();
-            isAllThere(release.dataAnswers(), node);
-            if (release.hasUsersAndRollouts()) {
-                assertAuditLogVerifies(data);
-                ReleasedDataRollout.assertFinishes(node, "pool/running", "50");
-                ReleasedDataPermissions.assertEnforceable(node);
-            }
-            if (release.hasTrialsAndReviews()) {
-                ReleasedDataTeams.assertTrialContinues(node);
-                ReleasedDataTeams.assertReviewCompletes(node);
-            }
+        ReleasedDataClient node = start(release);
+        isAllThere(release.dataAnswers(), node);
+        if (release.hasUsersAndRollouts()) {
+            assertAuditLogVerifies();
+            ReleasedDataRollout.assertFinishes(node, "pool/running", "50");
+            ReleasedDataPermissions.assertEnforceable(node);
+        }
+        if (release.hasTrialsAndReviews()) {
+            ReleasedDataTeams.assertTrialContinues(node);
+            ReleasedDataTeams.assertReviewCompletes(node);
         }
     }
 
@@ -63,22 +90,18 @@ final class ReleasedDataTest {
     void theEvictionsOfVersion15AreReplayedByItsRules() {
         ReleasedDataFixture release = ReleasedDataFixture.of("c8ef7c8a");
         ReleasedDataFixture full = ReleasedDataFixture.of("c8ef7c8a/full-limits");
-        Path data = directory.resolve("data");
         full.unpackData(data);
-        try (ReleasedDataNode process = dev(release, data, "--cluster.format-level-max=23")) {
-            full.dataAnswers().assertSame(process.ready(), "a node that holds level 23");
+        full.dataAnswers()
+                .assertSame(start(release, Map.of("cluster.format-level-max", "23")), "a node that holds level 23");
+        ReleasedDataClient node = start(release);
+        ReleasedDataNode.await(
+                "new format level",
+                () -> node.get("/v1/members").at("/members/0/format_level").asInt() > 23);
+        full.dataAnswers().lasting().assertSame(node, "a node at today's level");
+        for (String mode : new String[] {"enforce", "observe"}) {
+            assertFullLimitsMakeRoom(node, mode);
         }
-        try (ReleasedDataNode process = dev(release, data)) {
-            ReleasedDataClient node = process.ready();
-            ReleasedDataNode.await(
-                    "new format level",
-                    () -> node.get("/v1/members").at("/members/0/format_level").asInt() > 23);
-            full.dataAnswers().lasting().assertSame(node, "a node at today's level");
-            for (String mode : new String[] {"enforce", "observe"}) {
-                assertFullLimitsMakeRoom(node, mode);
-            }
-            assertScrubMatches(node);
-        }
+        assertScrubMatches(node);
     }
 
     /** Adds a report and a large remembered response, each of which must evict an item of the release. */
@@ -112,28 +135,21 @@ final class ReleasedDataTest {
     /** What a restore drops by design is not among the answers, which the release gave after a restore, too. */
     @ParameterizedTest
     @MethodSource("dev.parley.released.ReleasedDataFixture#all")
-    void theBackupIsRestoredWholeIntoANewCluster(ReleasedDataFixture release) throws IOException {
+    void theBackupIsRestoredWholeIntoANewCluster(ReleasedDataFixture release) {
         Path backup = directory.resolve("backup");
-        Path data = directory.resolve("data");
         release.unpackBackup(backup);
-        try (ReleasedDataNode restore = parley("restore", backup.toString(), "--data", data.toString(), "--json")) {
-            restore.succeed();
-        }
-        JsonNode result = ReleasedDataClient.JSON.readTree(
-                Files.readAllLines(directory.resolve("printed")).getLast());
+        JsonNode result = ReleasedDataClient.parse(parley("restore " + backup + " --json --data " + data));
         ReleasedDataAnswers answers = release.restoredAnswers()
                 .withJump(
                         result.path("restored_revision").asLong(),
                         result.path("revision").asLong());
-        try (ReleasedDataNode process = dev(release, data)) {
-            ReleasedDataClient node = process.ready();
-            isAllThere(answers, node);
-            if (release.hasUsersAndRollouts()) {
-                ReleasedDataPermissions.assertEnforceable(node);
-            }
-            if (release.hasTrialsAndReviews()) {
-                ReleasedDataTeams.assertReviewCompletes(node);
-            }
+        ReleasedDataClient node = start(release);
+        isAllThere(answers, node);
+        if (release.hasUsersAndRollouts()) {
+            ReleasedDataPermissions.assertEnforceable(node);
+        }
+        if (release.hasTrialsAndReviews()) {
+            ReleasedDataTeams.assertReviewCompletes(node);
         }
     }
 
@@ -141,15 +157,8 @@ final class ReleasedDataTest {
     @ValueSource(strings = {"cdb01ceb", "d2b292a0", "d8884408", "1ddae56f", "157ce3aa", "7f7f2fdb", "c8ef7c8a"})
     void aContinuousBackupIsRestoredWithItsLogEntries(String name) {
         ReleasedDataFixture release = ReleasedDataFixture.of(name);
-        Path data = directory.resolve("data");
-        try (ReleasedDataNode restore =
-                parley("restore", release.folder().resolve("continuous").toString(), "--data=" + data)) {
-            restore.succeed();
-        }
-        try (ReleasedDataNode process = dev(release, data)) {
-            assertEquals(
-                    "turquoise", process.ready().send("GET", "/v1/kv/colour").body());
-        }
+        parley("restore " + release.folder().resolve("continuous") + " --data " + data);
+        assertEquals("turquoise", start(release).send("GET", "/v1/kv/colour").body());
     }
 
     @ParameterizedTest
@@ -157,21 +166,13 @@ final class ReleasedDataTest {
             strings = {"7c754ca1", "cdb01ceb", "d2b292a0", "d8884408", "1ddae56f", "157ce3aa", "7f7f2fdb", "c8ef7c8a"})
     void anEncryptedBackupIsRestored(String release) {
         Path folder = ReleasedDataFixture.of(release).folder();
-        try (ReleasedDataNode restore = parley(
-                "restore",
-                folder.resolve("encrypted.backup").toString(),
-                "--key-file=" + folder.resolve("encrypted.key"),
-                "--data=" + directory.resolve("data"))) {
-            restore.succeed();
-        }
+        parley("restore " + folder.resolve("encrypted.backup") + " --key-file " + folder.resolve("encrypted.key")
+                + " --data " + data);
     }
 
     /** The lines that the release wrote must still match the hashes that it put into the ledger. */
-    private void assertAuditLogVerifies(Path data) {
-        try (ReleasedDataNode verify =
-                parley("audit", "verify", data.resolve("audit").toString(), "--endpoint=http://127.0.0.1:" + port)) {
-            verify.succeed();
-        }
+    private void assertAuditLogVerifies() {
+        parley("audit verify " + data.resolve("audit"));
     }
 
     private static void isAllThere(ReleasedDataAnswers answers, ReleasedDataClient node) {

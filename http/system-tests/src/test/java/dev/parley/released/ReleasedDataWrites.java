@@ -12,8 +12,8 @@ import java.util.List;
 
 /** Writes of every kind, which today's build takes while the format level is held, and which the release must find after a downgrade. */
 final class ReleasedDataWrites {
-    /** The setting that the nodes need for the cron job. */
-    static final String COMMAND = "--processes.commands=succeed=[\"/bin/sh\",\"-c\",\"exit 0\"]";
+    /** The value of {@code processes.commands} that the nodes need for the cron job. */
+    static final String COMMAND = "succeed=[\"/bin/sh\",\"-c\",\"exit 0\"]";
 
     /** The method, the path and the body. Protections and reviews need enforced access control. */
     private static final String WRITES = """
@@ -100,7 +100,7 @@ final class ReleasedDataWrites {
     private void write() {
         expand(WRITES).lines().forEach(request -> send("ann", request));
         awaitAnotherRun();
-        // From level 17 on, an update by another user stores the user of the running instance.
+        // An update by another user stores the user of the running instance.
         send(name, "POST /v1/processes/" + name + ":update {\"kind\":\"cron\",\"arguments\":" + JOB.formatted(5) + "}");
         runs = successfulRuns();
     }

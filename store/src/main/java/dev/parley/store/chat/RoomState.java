@@ -98,7 +98,7 @@ public final class RoomState {
     }
 
     /**
-     * Shortens readers' positions: one id then stands for all messages up to this stamp. Call this only from format level 21 on.
+     * Shortens readers' positions: one id then stands for all messages up to this stamp.
      *
      * @param stable as in {@link #retain}
      * @return whether anything changed

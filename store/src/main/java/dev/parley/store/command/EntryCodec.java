@@ -25,8 +25,8 @@ import java.util.zip.CRC32C;
  *               | [2+n comment] | command
  * </pre>
  *
- * <p>An entry has the lowest level that includes everything in it, see {@link Command#sinceLevel}. A writer must leave out what the
- * agreed level does not know, see {@link #fit}.
+ * <p>An entry has the lowest level that includes everything in it, see {@link Command#sinceLevel}. A node refuses to write an entry
+ * above the agreed level.
  *
  * The frame (level first, checksum last) is the same in every level to come. A submission is encoded once, when it is
  * taken, and batches are put together from the encoded ones.
@@ -35,15 +35,21 @@ public final class EntryCodec {
     /** Highest level that this program reads, and writes once the cluster agreed on it. */
     public static final int FORMAT_LEVEL = 25;
 
+    /**
+     * The level of version 1.5. The state machine keeps the rules of all lower levels, because it replays old logs. Everything else may
+     * assume this level, because a node serves no requests below it.
+     */
+    public static final int LOWEST_SERVED_LEVEL = 23;
+
     // This table says what each format level brings. The numbers are stored in the log, so they never change.
 
     public static final int LOWEST_LEVEL = 1;
     // A submission carries its correlation.
-    static final int LEVEL_OF_CORRELATION = 2;
+    public static final int LEVEL_OF_CORRELATION = 2;
     // The commands of etcd's API exist, and keys need not be text.
     static final int LEVEL_OF_ETCD = 3;
     // Users and their permissions exist.
-    static final int LEVEL_OF_USERS = 4;
+    public static final int LEVEL_OF_USERS = 4;
     // Prefixes of keys can have quotas.
     static final int LEVEL_OF_QUOTAS = 5;
     // A change of the configuration can roll out in stages.
@@ -158,14 +164,6 @@ public final class EntryCodec {
                                 .map(EntryCodec::encodeSubmission)
                                 .toList());
         };
-    }
-
-    /** What of a submission may be written at an agreed level. */
-    public static Submission fit(Submission submission, int agreedLevel) {
-        Submission commented = agreedLevel >= LEVEL_OF_PLANS ? submission : submission.withComment("");
-        Submission located = agreedLevel >= LEVEL_OF_ACCESS_LEDGER ? commented : commented.from("");
-        Submission known = agreedLevel >= LEVEL_OF_USERS ? located : located.withoutUser();
-        return agreedLevel >= LEVEL_OF_CORRELATION ? known : known.causedBy("");
     }
 
     /** The part of a batch that can be prepared before its number is known. */

@@ -85,7 +85,7 @@ public record Submission(
     }
 
     /** The same, without what the format levels below that of {@link AccessCommand} do not know. */
-    Submission withoutUser() {
+    public Submission withoutUser() {
         return new Submission(command, author, idempotency, fences, correlation, "", "", comment);
     }
 

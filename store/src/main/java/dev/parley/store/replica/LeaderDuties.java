@@ -1,5 +1,6 @@
 package dev.parley.store.replica;
 
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.data.Limits;
@@ -48,8 +49,8 @@ final class LeaderDuties {
     private static final long COMPACTION_NANOS = Duration.ofSeconds(10).toNanos();
 
     /**
-     * The format level of a new cluster waits so long for the nodes that the configuration names. One of them may read less than those
-     * that have registered, and would be locked out.
+     * A new cluster stays at the lowest served format level for so long while it waits for the nodes that the configuration names. One of
+     * them may read less than those that have registered, and would be locked out.
      */
     private static final long REGISTERED_WITHIN_NANOS = Duration.ofMinutes(1).toNanos();
 
@@ -201,12 +202,11 @@ final class LeaderDuties {
     private void raiseFormatLevel(MapView state, long nowNanos) {
         List<Member> members = Members.all(state);
         int readByAll = members.stream().mapToInt(Member::formatLevel).min().orElse(0);
-        if (raising || readByAll <= ClusterState.formatLevel(state)) {
-            return;
-        }
-        if (members.size() >= expectedNodes || nowNanos - leadsSinceNanos >= REGISTERED_WITHIN_NANOS) {
+        boolean isComplete = members.size() >= expectedNodes || nowNanos - leadsSinceNanos >= REGISTERED_WITHIN_NANOS;
+        int level = isComplete ? readByAll : Math.min(readByAll, EntryCodec.LOWEST_SERVED_LEVEL);
+        if (!raising && level > ClusterState.formatLevel(state)) {
             raising = true;
-            proposer.propose(new LeaderCommand.RaiseFormatLevel(epoch, readByAll), result -> raising = false);
+            proposer.propose(new LeaderCommand.RaiseFormatLevel(epoch, level), result -> raising = false);
         }
     }
 }

@@ -54,6 +54,10 @@ final class LeaderElection {
         return changed;
     }
 
+    boolean isWanted() {
+        return wanted;
+    }
+
     void abandonClaim() {
         claim = Optional.empty();
     }

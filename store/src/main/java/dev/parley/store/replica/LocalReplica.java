@@ -64,9 +64,6 @@ public final class LocalReplica implements Replica, AutoCloseable {
     /** Of larger commands a few fill a batch, so each wakes the owner. */
     private final int groupedBytesMax;
 
-    /** The agreed one when it was last read. */
-    private volatile int formatLevel;
-
     private LocalReplica(Parts parts) {
         store = parts.store();
         ReplicaConfig.Waiting bounds = parts.config().waiting();
@@ -106,7 +103,7 @@ public final class LocalReplica implements Replica, AutoCloseable {
     }
 
     private void propose(Submission submission, long deadline, AnswerMemory memory, Consumer<Result> answered) {
-        EncodedSubmission encoded = EntryCodec.encodeSubmission(fit(submission));
+        EncodedSubmission encoded = EntryCodec.encodeSubmission(submission);
         int level = encoded.level();
         PendingRequest request = new PendingRequest(submission, encoded, deadline, memory, result -> {
             if (result.equals(new Result.NotApplied(Refusal.UPGRADE_UNFINISHED))) {
@@ -177,21 +174,6 @@ public final class LocalReplica implements Replica, AutoCloseable {
         } else {
             LEVEL_LOOKS.execute(() -> awaitLevel(submission, level, deadline, memory, answered));
         }
-    }
-
-    /** Leaves out what the agreed format level cannot hold. The level never falls, so what fits now fits when it is sent. */
-    private Submission fit(Submission submission) {
-        if (formatLevel == EntryCodec.FORMAT_LEVEL
-                || submission.correlation().isEmpty()
-                        && submission.user().isEmpty()
-                        && submission.origin().isEmpty()
-                        && submission.comment().isEmpty()) {
-            return submission;
-        }
-        try (StateView view = store.view()) {
-            formatLevel = ClusterState.formatLevel(view);
-        }
-        return EntryCodec.fit(submission, formatLevel);
     }
 
     // -- reads ----------------------------------------------------------------------------------------------------

@@ -1,6 +1,7 @@
 package dev.parley.store.replica;
 
 import dev.parley.store.command.Command.SystemCommand;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.MapView;
 import dev.parley.store.log.ReplicatedLog;
@@ -64,6 +65,7 @@ final class NodeDuties {
     private long nextIdlePollNanos;
     private long polledAtIndex = -1;
     private boolean couldLead;
+    private int formatLevel;
 
     NodeDuties(
             ReplicaConfig config,
@@ -115,6 +117,11 @@ final class NodeDuties {
         return election.isCoolingDown(nowNanos);
     }
 
+    /** A new cluster serves nothing until its leader has raised the format level, so the steps up to that do not wait for the next poll. */
+    boolean isUrgent() {
+        return election.isWanted() && formatLevel < EntryCodec.LOWEST_SERVED_LEVEL;
+    }
+
     /** Ends the leadership of this node: its connection to the log broke, or its state cannot be used. */
     void interrupted() {
         election.abandonClaim();
@@ -135,13 +142,13 @@ final class NodeDuties {
      * @param wallMillis wall clock, Unix
      */
     void perform(boolean serving, boolean fitToLead, long nowNanos, long wallMillis) {
-        if (nowNanos < nextPollNanos) {
+        if (nowNanos < nextPollNanos && !isUrgent()) {
             return;
         }
         nextPollNanos = nowNanos + (quota.isHalfFull() ? PRESSED_POLL_NANOS : pollNanos);
         long applied = store.position().applied().value();
         boolean canLead = serving && fitToLead;
-        if (applied == polledAtIndex && canLead == couldLead && nowNanos < nextIdlePollNanos) {
+        if (applied == polledAtIndex && canLead == couldLead && nowNanos < nextIdlePollNanos && !isUrgent()) {
             if (canLead && status.epoch() != 0) {
                 leaderDuties.leases().perform(nowNanos);
             }
@@ -151,6 +158,7 @@ final class NodeDuties {
         couldLead = canLead;
         nextIdlePollNanos = nowNanos + IDLE_POLL_NANOS;
         MapView state = store.map();
+        formatLevel = ClusterState.formatLevel(state);
         if (serving) {
             registration.perform(state, store.durable().applied().value(), nowNanos);
             if (fitToLead) {

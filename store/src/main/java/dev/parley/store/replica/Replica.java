@@ -126,6 +126,11 @@ public interface Replica {
 
     Status status();
 
+    /** Whether the state follows the log and has caught up. Unlike readiness, this does not depend on the cluster's format level. */
+    default boolean isCaughtUp() {
+        return status().ready();
+    }
+
     /** The entries that this node applied last; empty while it does not follow the log. */
     default Optional<LogTail> logTail() {
         return Optional.empty();

@@ -467,6 +467,7 @@ final class ReplicaCore {
                 && queue.isDrained()
                 && !pipeline.hasUnresolved()
                 && reads.waiting() == 0
+                && !duties.isUrgent()
                 && !shutdown.hasBegun();
     }
 

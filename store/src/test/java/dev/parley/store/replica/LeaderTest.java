@@ -73,11 +73,11 @@ final class LeaderTest {
     @ParameterizedTest
     @CsvSource(textBlock = """
             # agreed, registered, maximum, expected
-            14, 14, 14, 14
-            14, 14, 16, 16
-            14, 17, 14, 14
-            16, 16, 14, 16
-            16, 17, 14, 16
+            23, 23, 23, 23
+            23, 23, 24, 24
+            23, 25, 23, 23
+            24, 24, 23, 24
+            24, 25, 23, 24
             """)
     void aMaximumHoldsTheLevelButNeverLowersIt(int agreed, int registered, int max, int expected) {
         MemoryDisk disk = new MemoryDisk(new UUID(9, 9));
@@ -116,8 +116,9 @@ final class LeaderTest {
     void aNewClusterWaitsForTheNodesThatItIsMeantToBeginWith() {
         HandDriven node = leader(ReplicaConfig.of("n1", "http://n1").withExpectedNodes(2));
         node.run(Duration.ofSeconds(20));
-        node.done(new MemberCommand.RegisterMember("n2", new UUID(2, 2), "http://n2", 2));
-        node.until(() -> ClusterState.formatLevel(node.core.state()) == 2);
+        assertEquals(EntryCodec.LOWEST_SERVED_LEVEL, ClusterState.formatLevel(node.core.state()));
+        node.done(new MemberCommand.RegisterMember("n2", new UUID(2, 2), "http://n2", 24));
+        node.until(() -> ClusterState.formatLevel(node.core.state()) == 24);
 
         assertEquals(2, Members.all(node.core.state()).size());
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.store.command.Command;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.EtcdGrantLease;
 import dev.parley.store.command.MemberCommand;
 import dev.parley.store.command.Outcome;
@@ -75,10 +76,10 @@ final class LocalReplicaTest {
         return result;
     }
 
-    private static final Command NEWER = new EtcdGrantLease(7, Duration.ofMinutes(1));
+    private static final Command NEWER = new EtcdGrantLease(7, Duration.ofMinutes(1), true);
 
     @Test
-    void aNodeThatIsReadyTakesWhatIsNewerThanTheFirstReleaseBeforeThereIsALeader() throws Exception {
+    void aCommandOfALaterLevelWaitsUntilALeaderHasRaisedIt() throws Exception {
         CompletableFuture<Result> newer = submitted(NEWER);
         replica.seekLeadership(true);
 
@@ -87,7 +88,7 @@ final class LocalReplicaTest {
 
     @Test
     void whatAMemberDoesNotReadIsRefused() throws Exception {
-        submitted(new MemberCommand.RegisterMember("n2", new UUID(2, 2), "http://n2", 1))
+        submitted(new MemberCommand.RegisterMember("n2", new UUID(2, 2), "http://n2", EntryCodec.LOWEST_SERVED_LEVEL))
                 .get();
 
         assertEquals(

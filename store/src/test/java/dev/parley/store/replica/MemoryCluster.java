@@ -1,5 +1,6 @@
 package dev.parley.store.replica;
 
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.log.FakeLog;
 import dev.parley.store.log.SchedulerThread;
 import dev.parley.store.log.Weather;
@@ -23,7 +24,7 @@ public final class MemoryCluster implements AutoCloseable {
     /** Started and ready. */
     public MemoryCluster(String... nodes) {
         for (String node : nodes) {
-            MemoryStateStore store = MemoryStateStore.empty(UUID.randomUUID());
+            MemoryStateStore store = MemoryStateStore.atLevel(EntryCodec.LOWEST_SERVED_LEVEL);
             stores.put(node, store);
             replicas.put(
                     node,

@@ -5,6 +5,7 @@ import dev.parley.store.data.MapView;
 import dev.parley.store.data.ReadThrough;
 import dev.parley.store.data.RevisionRecord;
 import dev.parley.store.data.StateMap;
+import dev.parley.store.data.SystemKeys;
 import dev.parley.store.log.LogIndex;
 import dev.parley.store.storage.StateStore;
 import dev.parley.store.storage.StateView;
@@ -41,6 +42,13 @@ public final class MemoryStateStore implements StateStore {
     /** One that never flushes. */
     public static MemoryStateStore empty(UUID id) {
         return new MemoryStateStore(new MemoryDisk(id), Long.MAX_VALUE, 0);
+    }
+
+    /** One that never flushes, and whose cluster has already agreed on a format level. */
+    static MemoryStateStore atLevel(int formatLevel) {
+        var disk = new MemoryDisk(UUID.randomUUID());
+        SystemKeys.putNumber(disk.content, SystemKeys.FORMAT_LEVEL, formatLevel);
+        return new MemoryStateStore(disk, Long.MAX_VALUE, 0);
     }
 
     /** What is on its disk, for a directory named {@code id}. */

@@ -23,11 +23,12 @@ public final class SingleNode implements AutoCloseable {
     private final SchedulerThread scheduler = new SchedulerThread();
     private final AtomicReference<FakeLogClient> client = new AtomicReference<>();
     private final AtomicReference<Throwable> fault = new AtomicReference<>();
-    private final MemoryStateStore store = MemoryStateStore.empty(UUID.randomUUID());
+    private final MemoryStateStore store;
     private final AtomicLong clockLeadMillis = new AtomicLong();
     private final LocalReplica replica;
 
-    private SingleNode(ReplicaConfig config, int entryBytesMax) {
+    private SingleNode(ReplicaConfig config, int entryBytesMax, int formatLevel) {
+        store = MemoryStateStore.atLevel(formatLevel);
         FakeLog log = new FakeLog(UUID.randomUUID(), scheduler, Weather.FAIR, entryBytesMax);
         replica = LocalReplica.start(new LocalReplica.Parts(
                 config,
@@ -43,18 +44,22 @@ public final class SingleNode implements AutoCloseable {
                 (invariant, cause) -> fault.compareAndSet(null, cause)));
     }
 
-    /** Started and ready. */
+    /** Started and ready, at the lowest format level at which a node serves. */
     public static SingleNode start() {
         return start(eagerConfig());
     }
 
     public static SingleNode start(ReplicaConfig config) {
-        return start(config, 1_100_000);
+        return start(config, 1_100_000, EntryCodec.LOWEST_SERVED_LEVEL);
+    }
+
+    public static SingleNode atLevel(int formatLevel) {
+        return start(eagerConfig(), 1_100_000, formatLevel);
     }
 
     /** With a log that takes the largest values of etcd's API, and commands of the newest format level. */
     public static SingleNode forLargeValues() {
-        SingleNode node = start(eagerConfig(), 2 << 20);
+        SingleNode node = start(eagerConfig(), 2 << 20, EntryCodec.LOWEST_SERVED_LEVEL);
         node.useNewestFormat();
         return node;
     }
@@ -71,8 +76,8 @@ public final class SingleNode implements AutoCloseable {
                         usual.staleWithoutLogAfter()));
     }
 
-    private static SingleNode start(ReplicaConfig config, int entryBytesMax) {
-        SingleNode node = new SingleNode(config, entryBytesMax);
+    private static SingleNode start(ReplicaConfig config, int entryBytesMax, int formatLevel) {
+        SingleNode node = new SingleNode(config, entryBytesMax, formatLevel);
         node.awaitReady(Duration.ofMinutes(1));
         return node;
     }

@@ -87,7 +87,7 @@ final class AccessLedgerTest {
         assertInstanceOf(Outcome.AccessUnknown.class, as("ann", new AccessCommand.DeleteUser("nobody")));
         Submission change = Submission.of(new AccessCommand.PutUser("ann", List.of(Access.ROOT), ""))
                 .from(ORIGIN);
-        script.run(EntryCodec.fit(change, 4));
+        script.run(StateScript.asWrittenAt(change, 4));
         assertEquals(List.of(), entries());
         assertTrue(Access.user(script.map, "ann", script.revision()).isPresent());
     }
@@ -110,7 +110,7 @@ final class AccessLedgerTest {
                 .by("ann")
                 .from(ORIGIN);
         for (int level : List.of(EntryCodec.LEVEL_OF_PLANS - 1, EntryCodec.LEVEL_OF_PLANS)) {
-            Submission fitted = EntryCodec.fit(change, level);
+            Submission fitted = StateScript.asWrittenAt(change, level);
             var batch = new LogEntry.Batch(1, 1, 0, List.of(fitted));
             assertTrue(EntryCodec.encodeSubmission(fitted).level() <= level);
             assertEquals(new EntryCodec.Decoded.Entry(batch), EntryCodec.decode(EntryCodec.encode(batch)));

@@ -84,8 +84,6 @@ final class EntryCodecTest {
     void onlyACorrelationMakesAnEntryOfLevelTwo() {
         Submission plain = Submission.of(new Command.Delete(Key.of("a"), Command.Precondition.NONE));
         Submission caused = plain.causedBy("t");
-        assertEquals(plain, EntryCodec.fit(caused, 1));
-        assertEquals(caused, EntryCodec.fit(caused, 2));
         assertEquals(
                 1,
                 EntryCodec.encode(new LogEntry.Batch(5, 2, 0, List.of(plain))).at(0));
@@ -104,8 +102,6 @@ final class EntryCodecTest {
     void whereAChangeOfRightsComesFromIsOfLevelFive() {
         Submission plain = Submission.of(new Command.Delete(Key.of("a"), Command.Precondition.NONE));
         Submission located = plain.from("{}");
-        assertEquals(plain, EntryCodec.fit(located, 4));
-        assertEquals(located, EntryCodec.fit(located, 5));
         LogEntry.Batch batch = new LogEntry.Batch(5, 2, 0, List.of(located));
         assertEquals(5, EntryCodec.encode(batch).at(0));
         assertEquals(new Decoded.Entry(batch), EntryCodec.decode(EntryCodec.encode(batch)));

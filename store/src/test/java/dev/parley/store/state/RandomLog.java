@@ -264,7 +264,7 @@ final class RandomLog {
     }
 
     private void write(String node, Command command) {
-        write(node, List.of(EntryCodec.fit(Submission.of(command).by(Submission.OPERATOR), level())));
+        write(node, List.of(StateScript.asWrittenAt(Submission.of(command).by(Submission.OPERATOR), level())));
     }
 
     private void write(String node, List<Submission> submissions) {
@@ -312,7 +312,7 @@ final class RandomLog {
             submission = new Submission(
                     command, text(), submission.idempotency(), submission.fences(), text(), "", text(), text());
         }
-        return EntryCodec.fit(random.nextInt(8) > 0 ? submission.by(user()) : submission, level());
+        return StateScript.asWrittenAt(random.nextInt(8) > 0 ? submission.by(user()) : submission, level());
     }
 
     private Command command(RandomRecords records) {

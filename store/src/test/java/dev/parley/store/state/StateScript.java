@@ -147,4 +147,12 @@ final class StateScript {
                 .map(live -> live.value().utf8())
                 .orElse("(missing)");
     }
+
+    /** Leaves out what entries of this format level could not hold, as the releases of that level did. */
+    static Submission asWrittenAt(Submission submission, int level) {
+        Submission commented = level >= EntryCodec.LEVEL_OF_PLANS ? submission : submission.withComment("");
+        Submission located = level >= EntryCodec.LEVEL_OF_ACCESS_LEDGER ? commented : commented.from("");
+        Submission known = level >= EntryCodec.LEVEL_OF_USERS ? located : located.withoutUser();
+        return level >= EntryCodec.LEVEL_OF_CORRELATION ? known : known.causedBy("");
+    }
 }

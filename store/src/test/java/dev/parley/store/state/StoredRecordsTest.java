@@ -182,8 +182,9 @@ final class StoredRecordsTest {
         for (int level : List.of(1, 2, 4, 5, 13)) {
             add(
                     "Submission at level " + level,
-                    samples -> hex(EntryCodec.encodeSubmission(EntryCodec.fit(samples.of(Submission.class), level))
-                            .bytes()));
+                    samples -> hex(
+                            EntryCodec.encodeSubmission(StateScript.asWrittenAt(samples.of(Submission.class), level))
+                                    .bytes()));
         }
     }
 

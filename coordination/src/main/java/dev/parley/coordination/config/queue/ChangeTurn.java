@@ -61,8 +61,7 @@ public final class ChangeTurn implements AutoCloseable {
         if (now() - latestStart >= 0) {
             return Optional.of(Refusal.TIMED_OUT);
         }
-        // Without reservations, a change can lose again and again, and must not block its node meanwhile.
-        if (place == null || isOver() || !place.footprint.equals(footprint) || !queue.cluster.isAvailable()) {
+        if (place == null || isOver() || !place.footprint.equals(footprint)) {
             release();
         }
         long length = LENGTH_MIN.toNanos() + ATTEMPTS_PER_TURN * (now() - attemptStart.orElseThrow());
@@ -90,7 +89,7 @@ public final class ChangeTurn implements AutoCloseable {
     }
 
     private boolean isContested(ChangeFootprint footprint) {
-        return attemptStart.isPresent() ? queue.cluster.isAvailable() : queue.cluster.hasConflict(footprint);
+        return attemptStart.isPresent() || queue.cluster.hasConflict(footprint);
     }
 
     private Optional<Refusal> waitInLine(LocalChangeOrder.Place own, Duration length) {

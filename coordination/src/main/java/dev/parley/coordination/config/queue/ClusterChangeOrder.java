@@ -1,6 +1,5 @@
 package dev.parley.coordination.config.queue;
 
-import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.ReservationCommand;
 import dev.parley.store.command.Submission;
 import dev.parley.store.config.ChangeFootprint;
@@ -12,7 +11,6 @@ import dev.parley.store.replica.Replica.Refusal;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.turns.Turns;
-import dev.parley.store.view.ClusterState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -44,10 +42,6 @@ final class ClusterChangeOrder {
         this.nanos = nanos;
         // Reservations from before a restart may still exist, so the numbers must not begin with a constant.
         this.lastNumber = new AtomicLong(nanos.getAsLong());
-    }
-
-    boolean isAvailable() {
-        return read(view -> ClusterState.formatLevel(view) >= EntryCodec.LEVEL_OF_SERIAL_CHANGES, false);
     }
 
     boolean hasConflict(ChangeFootprint footprint) {

@@ -12,7 +12,6 @@ import dev.parley.coordination.gossip.RetentionLimit;
 import dev.parley.coordination.gossip.WaitingReaders;
 import dev.parley.store.chat.Author;
 import dev.parley.store.chat.Erasure;
-import dev.parley.store.command.EntryCodec;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Claimant;
 import dev.parley.store.data.CountedLimit;
@@ -34,7 +33,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
@@ -85,9 +83,6 @@ public final class Channels implements PeerService, AutoCloseable {
     private final PeerHoldings holdings = new PeerHoldings();
     private final Deletions deletions;
     private final BooleanSupplier knowsMembers;
-    private final IntPredicate hasLevel;
-    private volatile boolean hasReserve;
-    private volatile boolean hasSummaries;
 
     /** Whether every other member is linked to this node in both directions, and has reported what it holds. */
     private volatile boolean hearsAllMembers;
@@ -101,14 +96,8 @@ public final class Channels implements PeerService, AutoCloseable {
     /** New topics number this node's messages from here on, so that a position in a deleted topic covers none of them. */
     private long lastErased;
 
-    private Channels(
-            Mesh mesh,
-            BooleanSupplier knowsMembers,
-            IntPredicate hasLevel,
-            LongSupplier nanos,
-            LongSupplier epochMillis) {
+    private Channels(Mesh mesh, BooleanSupplier knowsMembers, LongSupplier nanos, LongSupplier epochMillis) {
         this.knowsMembers = knowsMembers;
-        this.hasLevel = hasLevel;
         this.nanos = nanos;
         this.deletions = new Deletions(mesh, DELETIONS_SERVICE, CountedLimit.CHANNEL_DELETIONS, new Eraser(), nanos);
         this.mesh = mesh;
@@ -121,18 +110,12 @@ public final class Channels implements PeerService, AutoCloseable {
      * Before the mesh starts.
      *
      * @param knowsMembers whether a mesh without peers means that the node is alone
-     * @param hasLevel whether the cluster has reached a format level
      * @param epochMillis the wall clock, for people
      * @param loops runs what goes on until {@link #close}, and again when it crashed
      */
     public static Channels open(
-            Mesh mesh,
-            BooleanSupplier knowsMembers,
-            IntPredicate hasLevel,
-            LongSupplier nanos,
-            LongSupplier epochMillis,
-            Executor loops) {
-        Channels channels = new Channels(mesh, knowsMembers, hasLevel, nanos, epochMillis);
+            Mesh mesh, BooleanSupplier knowsMembers, LongSupplier nanos, LongSupplier epochMillis, Executor loops) {
+        Channels channels = new Channels(mesh, knowsMembers, nanos, epochMillis);
         mesh.register(SERVICE, channels);
         mesh.register(DELETIONS_SERVICE, channels.deletions);
         loops.execute(channels::compare);
@@ -182,8 +165,7 @@ public final class Channels implements PeerService, AutoCloseable {
     }
 
     private Optional<Topic> topic(String name, Claimant claimant) {
-        boolean isFull = !hasReserve && topics.size() >= CountedLimit.CHANNELS.max();
-        if (!topics.containsKey(name) && (isFull || !shares.tryAdd(name, claimant, topics.size()))) {
+        if (!topics.containsKey(name) && !shares.tryAdd(name, claimant, topics.size())) {
             return Optional.empty();
         }
         return Optional.of(topics.computeIfAbsent(name, none -> new Topic(KEPT_MAX, KEPT_BYTES_MAX)));
@@ -284,8 +266,7 @@ public final class Channels implements PeerService, AutoCloseable {
             boolean isCaughtUp = nanos.getAsLong() - catchingUpNanos >= CAUGHT_UP_AFTER.toNanos();
             Predicate<Publisher> isLost =
                     publisher -> hearsAllMembers && !holdings.isHeld(name, publisher) && !isNewProcess(publisher);
-            return topicOrEmpty(name)
-                    .read(after, limit, new TopicReader.Peers(running, isCaughtUp, isLost, hasSummaries));
+            return topicOrEmpty(name).read(after, limit, new TopicReader.Peers(running, isCaughtUp, isLost));
         }
     }
 
@@ -457,13 +438,6 @@ public final class Channels implements PeerService, AutoCloseable {
             }
             deletions.maintain();
             hearsAllMembers = knowsMembers.getAsBoolean() && hearsAll(mesh.peers());
-            // Older nodes disconnect from a node that has more topics than the limit.
-            if (!hasReserve && hasLevel.test(EntryCodec.LEVEL_OF_RESERVES)) {
-                hasReserve = true;
-            }
-            if (!hasSummaries && hasLevel.test(EntryCodec.LEVEL_OF_LASTING_CHAT)) {
-                hasSummaries = true;
-            }
             LockSupport.parkNanos(COMPARE_EVERY.toNanos());
         }
     }

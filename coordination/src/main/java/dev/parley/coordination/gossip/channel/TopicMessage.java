@@ -12,11 +12,11 @@ import java.util.TreeMap;
 
 /** What nodes tell each other about channels. */
 sealed interface TopicMessage {
-    /** @param dropped what the receiver lacks and the sender has dropped. It is encoded last, where older releases ignore it. */
+    /** @param dropped what the receiver lacks and the sender has dropped. It is encoded last, and only if there is any. */
     record Published(String topic, List<Topic.Sent> messages, Position dropped) implements TopicMessage {}
 
     /**
-     * How far the sender is in each topic within a range of names. The range is encoded last, where older releases ignore it.
+     * How far the sender is in each topic within a range of names.
      *
      * @param until the first name after the range; empty if the range has no end
      */
@@ -85,7 +85,7 @@ sealed interface TopicMessage {
                 for (int i = 0; i < topics; i++) {
                     positions.put(in.text(), position(in, content.size()));
                 }
-                yield in.isAtEnd() ? new Newest(positions, "", "") : new Newest(positions, in.text(), in.text());
+                yield new Newest(positions, in.text(), in.text());
             }
             default -> throw new Malformed("unknown channel message type");
         };

@@ -27,9 +27,8 @@ final class TopicReader {
      * @param running the current process of each member, including this node
      * @param isCaughtUp whether this node has copied the old messages of the reachable members
      * @param isLost whether no member can still bring the messages of a publisher that this node does not know
-     * @param maySummarize whether all members can parse a summary
      */
-    record Peers(Set<Publisher> running, boolean isCaughtUp, Predicate<Publisher> isLost, boolean maySummarize) {}
+    record Peers(Set<Publisher> running, boolean isCaughtUp, Predicate<Publisher> isLost) {}
 
     private final Heads heads;
     private final MessageBuffer buffer;
@@ -120,7 +119,7 @@ final class TopicReader {
 
     private Position position(boolean mayRewrite) {
         if (mayRewrite) {
-            long toMillis = peers.maySummarize() ? summarizeFinished() : summary.toMillis();
+            long toMillis = summarizeFinished();
             if (toMillis >= 0) {
                 peers.running().stream()
                         .filter(publisher -> publisher.startMillis() <= toMillis)

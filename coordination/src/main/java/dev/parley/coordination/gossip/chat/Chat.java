@@ -143,7 +143,7 @@ public final class Chat implements AutoCloseable {
     /** The owner of the history does it. */
     private void maintain() {
         long now = nanos.getAsLong();
-        if (now - settleAtNanos >= 0 && cluster.hasLastingFormats()) {
+        if (now - settleAtNanos >= 0) {
             settleAtNanos = now + RETAIN_EVERY.toNanos();
             long stable = links.stable();
             rooms.forEach((name, room) -> room.settle(stable));
@@ -264,11 +264,10 @@ public final class Chat implements AutoCloseable {
     private Optional<Pending> write(String name, String user, String text, Origin origin) {
         // A message dated by a clock that is far behind would expire at once.
         long atMillis = Math.max(epochMillis.getAsLong(), time.millis());
-        String authenticatedUser = cluster.hasLastingFormats() ? origin.authenticatedUser : "";
         return numbering.get(() -> {
             long sequence = sequences.getOrDefault(name, lastErased) + 1;
             ChatMessage message = new ChatMessage(
-                    name, new ChatId(clock.tick(), self), sequence, user, text, atMillis, authenticatedUser);
+                    name, new ChatId(clock.tick(), self), sequence, user, text, atMillis, origin.authenticatedUser);
             Pending pending = links.expect(message);
             if (!writer.offer(new HistoryWriter.Work(List.of(message), () -> durable(pending, origin)))) {
                 links.expectNoMore(pending);

@@ -3,7 +3,7 @@ package dev.parley.coordination.gossip.chat;
 /** What the chat needs to know from the log. The chat also runs without the log, so all answers may be false at first. */
 public interface ClusterKnowledge {
 
-    /** For a mesh that is given its members directly, all of which run this version. */
+    /** For a mesh that is given its members directly. */
     ClusterKnowledge STATIC = new ClusterKnowledge() {
         @Override
         public boolean knowsMembers() {
@@ -14,11 +14,6 @@ public interface ClusterKnowledge {
         public boolean hasJoined() {
             return true;
         }
-
-        @Override
-        public boolean hasLastingFormats() {
-            return true;
-        }
     };
 
     /** Until this is true, a mesh without peers does not mean that the node is alone. */
@@ -26,7 +21,4 @@ public interface ClusterKnowledge {
 
     /** Whether the log shows that this node is a member now. */
     boolean hasJoined();
-
-    /** Whether the cluster has reached {@code EntryCodec.LEVEL_OF_LASTING_CHAT}. */
-    boolean hasLastingFormats();
 }

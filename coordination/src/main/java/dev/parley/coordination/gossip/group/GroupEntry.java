@@ -13,7 +13,7 @@ import dev.parley.store.data.Malformed;
  * @param user whose member it is; empty when nobody said
  */
 record GroupEntry(Name name, Bytes data, long joinedAtMillis, long term, Kind kind, String user) {
-    /** Sent by ordinal. Version 1.3 and older know only the first two, and take the other two for those. */
+    /** Sent by ordinal. */
     enum Kind {
         /** The member stays while it renews, and a higher term replaces this entry. */
         RENEWED,
@@ -27,7 +27,6 @@ record GroupEntry(Name name, Bytes data, long joinedAtMillis, long term, Kind ki
 
     private static final int LEFT = 1;
 
-    /** Nodes of the releases before this flag know only {@link #LEFT}. */
     private static final int HAS_USER = 2;
 
     /** A member of a group. */
@@ -47,7 +46,7 @@ record GroupEntry(Name name, Bytes data, long joinedAtMillis, long term, Kind ki
         return new GroupEntry(name, data, joinedAtMillis, newTerm, newKind, user);
     }
 
-    /** Writes the part that all releases know. {@link GroupMessage} adds the exact kind. */
+    /** Writes everything but the exact kind, which {@link GroupMessage} adds. */
     void writeTo(BinaryWriter out) {
         out.text(name.group())
                 .text(name.member())

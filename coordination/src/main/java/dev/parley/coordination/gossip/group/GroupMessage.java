@@ -9,8 +9,7 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * What nodes tell each other about the members that joined through them. The kinds of entries and the successors are encoded last, where
- * older releases ignore them.
+ * What nodes tell each other about the members that joined through them. The kinds of entries and the successors are encoded last.
  */
 sealed interface GroupMessage {
     int ENTRIES_MAX = 65_536;
@@ -83,7 +82,7 @@ sealed interface GroupMessage {
                 version,
                 withKinds(entries, in),
                 gone,
-                in.isAtEnd() ? List.of() : in.list(ENTRIES_MAX, () -> new Successor(in.text(), in.uuid(), in.i64())));
+                in.list(ENTRIES_MAX, () -> new Successor(in.text(), in.uuid(), in.i64())));
     }
 
     private static List<GroupEntry> entries(BinaryReader in) {
@@ -91,9 +90,6 @@ sealed interface GroupMessage {
     }
 
     private static List<GroupEntry> withKinds(List<GroupEntry> entries, BinaryReader in) {
-        if (in.isAtEnd()) {
-            return entries;
-        }
         GroupEntry.Kind[] kinds = GroupEntry.Kind.values();
         List<GroupEntry> exact = new ArrayList<>();
         for (GroupEntry entry : entries) {

@@ -35,7 +35,7 @@ final class CalledService implements RunningProcess {
         this.output = output;
     }
 
-    /** Watches the lease. If the first attempt to record it fails, as it does during an upgrade, this keeps trying. */
+    /** Watches the lease. If the first attempt to record it fails, this keeps trying. */
     void watch(WorkerLog log, WorkerCommand.RecordWorkerLease worker, CompletableFuture<Boolean> firstAttempt) {
         long lease = worker.lease();
         Thread.ofVirtual().name("process-" + worker.name() + "-lease").start(() -> {

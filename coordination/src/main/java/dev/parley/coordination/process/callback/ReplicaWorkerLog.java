@@ -2,13 +2,11 @@ package dev.parley.coordination.process.callback;
 
 import dev.parley.coordination.process.Assignment;
 import dev.parley.coordination.process.Kind.StartFault;
-import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.Submission;
 import dev.parley.store.command.WorkerCommand;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.storage.StateView;
-import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Leases;
 import dev.parley.store.view.Processes;
 import dev.parley.store.view.Workers;
@@ -19,16 +17,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Records workers through this node's replica. It records nothing until all nodes have been upgraded. */
+/** Records workers through this node's replica. */
 public record ReplicaWorkerLog(Replica replica) implements WorkerLog {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
 
     @Override
     public long begin(Assignment assignment, String url) {
-        if (isUpgradeUnfinished()) {
-            return assignment.token();
-        }
         long previous = workerToken(assignment);
         var command = new WorkerCommand.BeginWorker(assignment.name(), assignment.token(), previous, url);
         while (!(replica.submit(Submission.of(command), TIMEOUT) instanceof Result.Decided)) {
@@ -65,9 +60,6 @@ public record ReplicaWorkerLog(Replica replica) implements WorkerLog {
 
     @Override
     public CompletableFuture<Boolean> write(WorkerCommand command) {
-        if (isUpgradeUnfinished()) {
-            return CompletableFuture.completedFuture(false);
-        }
         var applied = new CompletableFuture<Boolean>();
         replica.submit(Submission.of(command), TIMEOUT, result -> applied.complete(result instanceof Result.Decided));
         return applied;
@@ -76,11 +68,6 @@ public record ReplicaWorkerLog(Replica replica) implements WorkerLog {
     @Override
     public boolean isLeaseLive(long lease) {
         return read(view -> Leases.find(view, lease).isPresent()).orElse(true);
-    }
-
-    private boolean isUpgradeUnfinished() {
-        return read(view -> ClusterState.formatLevel(view) < EntryCodec.LEVEL_OF_WORKERS)
-                .orElse(false);
     }
 
     /** Empty while the node has no state. */

@@ -29,7 +29,7 @@ public sealed interface ChangeStep {
 
     /** @param liveNodes the nodes that are up */
     static ChangeStep next(VoterChange change, EnsembleView view, Set<String> liveNodes) {
-        VoterCount before = view.count(liveNodes, 0);
+        VoterCount before = view.count(liveNodes);
         Optional<VoterCount.Seat> leaving = change.demoted().flatMap(before::seatOf);
         Optional<String> joining =
                 change.promoted().filter(node -> before.seatOf(node).isEmpty());

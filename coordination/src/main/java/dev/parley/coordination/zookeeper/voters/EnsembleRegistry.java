@@ -148,7 +148,7 @@ public final class EnsembleRegistry {
         for (Peer server : listed.stream()
                 .sorted(Comparator.comparingInt(Peer::id).reversed())
                 .toList()) {
-            // A voter without a record may run in an earlier release, and a placeholder would count it as down.
+            // A voter's id is protected by the configuration, and the voter publishes its own record.
             if (!voting.contains(server.id())) {
                 register(ServerRecord.placeholder(server));
             }

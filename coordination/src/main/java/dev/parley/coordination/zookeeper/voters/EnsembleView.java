@@ -50,16 +50,13 @@ public record EnsembleView(Membership membership, List<ServerRecord> servers, Op
      * Counts the voters.
      *
      * @param liveNodes the nodes that have a session and answer probes
-     * @param liveOlderNodes how many of them run a release that writes no {@link ServerRecord}. During a rolling upgrade, each of them
-     *     is taken to run one of the voters without a record.
      */
-    public VoterCount count(Set<String> liveNodes, long liveOlderNodes) {
+    public VoterCount count(Set<String> liveNodes) {
         List<VoterCount.Seat> seats = new ArrayList<>();
-        long unassigned = liveOlderNodes;
         for (Peer voter : membership.voters()) {
             Optional<ServerRecord> server = server(voter.id());
             String node = server.map(ServerRecord::node).orElse(ServerRecord.nameOf(voter.id()));
-            boolean live = server.isPresent() ? server.get().serving() && liveNodes.contains(node) : unassigned-- > 0;
+            boolean live = server.filter(ServerRecord::serving).isPresent() && liveNodes.contains(node);
             seats.add(new VoterCount.Seat(voter.id(), node, live));
         }
         return new VoterCount(seats);

@@ -44,7 +44,6 @@ class ChannelsTest {
                 Channels.open(
                         mesh,
                         () -> true,
-                        level -> true,
                         () -> System.nanoTime() + skippedNanos.get(),
                         System::currentTimeMillis,
                         parts.part("channels")));

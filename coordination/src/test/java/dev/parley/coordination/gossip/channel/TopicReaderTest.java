@@ -1,7 +1,6 @@
 package dev.parley.coordination.gossip.channel;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.coordination.gossip.PeerIdentity;
@@ -28,7 +27,6 @@ class TopicReaderTest {
     private final List<ChannelMessage> published = new ArrayList<>();
     private long nowMillis = 57 * YEAR_MILLIS;
     private int keptMax = 10_000;
-    private boolean maySummarize = true;
 
     private void startAll() {
         for (int node = 0; node < NODES; node++) {
@@ -80,7 +78,7 @@ class TopicReaderTest {
 
         /** Now and then, the connection breaks within a page. */
         boolean read(int node, boolean isCaughtUp) {
-            var peers = new TopicReader.Peers(Set.of(running), isCaughtUp, publisher -> true, maySummarize);
+            var peers = new TopicReader.Peers(Set.of(running), isCaughtUp, publisher -> true);
             Channels.Page page = topics[node].read(Position.parse(position).orElseThrow(), 16, peers);
             gaps += page.hasGap() ? 1 : 0;
             Position reached = page.start();
@@ -187,24 +185,5 @@ class TopicReaderTest {
 
         assertEquals(1, reader.readAll(0).gaps);
         assertEquals(2, reader.received.size());
-    }
-
-    @Test
-    void positionsKeepTheReleasedFormUntilAllNodesAreUpgraded() {
-        startAll();
-        maySummarize = false;
-        for (int i = 0; i < 100; i++) {
-            running[0] = new Publisher("n0", (random.nextLong() & ~0xF000L) | 0x4000);
-            publish(0);
-        }
-        Reader reader = new Reader().readAll(0);
-        assertFalse(reader.position.contains("-"), reader.position);
-
-        maySummarize = true;
-        age(1);
-
-        assertEquals(101, reader.readAll(0).received.size());
-        assertEquals(0, reader.gaps);
-        assertTrue(reader.position.length() < 300, reader.position);
     }
 }

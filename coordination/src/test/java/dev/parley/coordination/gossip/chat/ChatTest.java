@@ -51,7 +51,6 @@ class ChatTest {
     private ChatConfig config = ChatConfig.DEFAULT;
     private MeshTrio trio;
     private volatile boolean isLogReadable = true;
-    private volatile boolean isLevelHeld;
 
     @BeforeEach
     void start() {
@@ -83,11 +82,6 @@ class ChatTest {
             @Override
             public boolean hasJoined() {
                 return isLogReadable;
-            }
-
-            @Override
-            public boolean hasLastingFormats() {
-                return !isLevelHeld;
             }
         };
     }
@@ -263,12 +257,9 @@ class ChatTest {
 
     @Test
     @Tag("slow")
-    void theAuthenticatedUserAndCompactPositionsBeginWithTheirFormatLevel() {
-        isLevelHeld = true;
-        chats.get("n1").post("r", "ann", "held", Chat.Acks.LOCAL, PATIENCE, new Chat.Origin("bob"));
-        await().during(Duration.ofSeconds(3)).until(() -> position("n1").startsWith("p"));
-        isLevelHeld = false;
-        chats.get("n1").post("r", "ann", "raised", Chat.Acks.LOCAL, PATIENCE, new Chat.Origin("bob"));
+    void theAuthenticatedUserSurvivesARestartAndPositionsBecomeCompact() {
+        chats.get("n1").post("r", "ann", "anonymous", Chat.Acks.LOCAL, PATIENCE, new Chat.Origin(""));
+        chats.get("n1").post("r", "ann", "signed", Chat.Acks.LOCAL, PATIENCE, new Chat.Origin("bob"));
         await().until(() -> history("n2").size() == 2 && position("n2").startsWith("q"));
         kill("n2");
         trio.start("n2", this::open);

@@ -22,13 +22,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every due time of a job ends as done, failed or missed, exactly once. */
 final class JobAccountingTest {
     private static final Duration HOUR = Duration.ofHours(1);
-    private static final int LEVEL_OF_VERSION_1_2 = 16;
 
     private static JobSimulation job(String schedule, int formatLevel) {
         return new JobSimulation(
@@ -80,10 +77,9 @@ final class JobAccountingTest {
         assertEquals(2, Collections.frequency(job.events(), "process_run_failed"));
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {LEVEL_OF_VERSION_1_2, EntryCodec.FORMAT_LEVEL})
-    void aStopIsNotReportedButALaterOutageIs(int formatLevel) {
-        JobSimulation job = job("0 * * * *", formatLevel);
+    @Test
+    void aStopIsNotReportedButALaterOutageIs() {
+        JobSimulation job = job("0 * * * *", EntryCodec.FORMAT_LEVEL);
         job.catchUp();
         job.pass(Duration.ofMinutes(40));
         job.catchUp();
@@ -91,7 +87,6 @@ final class JobAccountingTest {
         job.pass(Duration.ofMinutes(150));
         job.steer(Wish.RESTART);
         job.catchUp();
-        job.cluster.upgrade(EntryCodec.FORMAT_LEVEL);
         job.crash();
         job.catchUp();
         assertEquals(List.of(), job.events());

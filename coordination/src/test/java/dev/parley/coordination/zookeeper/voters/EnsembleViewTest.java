@@ -40,15 +40,12 @@ final class EnsembleViewTest {
     @ParameterizedTest
     @CsvSource({"1,5,0", "2,2,0", "3,5,1", "3,2,0", "3,1,0", "4,4,1", "5,5,2", "5,4,1"})
     void onlyLiveVotersAboveTheMajorityMayFail(int voters, int liveNodes, int tolerated) {
-        assertEquals(tolerated, view(voters, 5).count(nodes(liveNodes), 0).failuresTolerated());
+        assertEquals(tolerated, view(voters, 5).count(nodes(liveNodes)).failuresTolerated());
     }
 
     @Test
-    void aVoterWithoutARecordIsUpOnlyIfANodeOfAnOlderReleaseMayRunIt() {
-        assertEquals(
-                List.of("server-2", "server-3"), view(3, 1).count(nodes(3), 0).missing());
-        assertEquals(List.of("server-3"), view(3, 1).count(nodes(3), 1).missing());
-        assertEquals(List.of(), view(3, 1).count(nodes(3), 2).missing());
+    void aVoterWithoutARecordIsMissing() {
+        assertEquals(List.of("server-2", "server-3"), view(3, 1).count(nodes(3)).missing());
     }
 
     @Test

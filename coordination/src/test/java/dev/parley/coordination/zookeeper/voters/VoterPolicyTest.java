@@ -42,7 +42,7 @@ final class VoterPolicyTest {
 
     @Test
     void aFormerVoterIsGivenUpButNotReplacedAgain() {
-        VoterCount voters = view(3, 3).count(nodes(4), 0);
+        VoterCount voters = view(3, 3).count(nodes(4));
         long later = Duration.ofMinutes(10).toNanos();
         assertEquals(Optional.empty(), policy.next(voters, nodes(4), List.of("old"), 0));
         assertFalse(policy.isOverdue("old", later - 1));
@@ -63,7 +63,7 @@ final class VoterPolicyTest {
 
     private Optional<VoterChange> next(int voters, Set<String> live, int minute) {
         return policy.next(
-                view(voters, voters).count(live, 0),
+                view(voters, voters).count(live),
                 live,
                 List.of(),
                 Duration.ofMinutes(minute).toNanos());

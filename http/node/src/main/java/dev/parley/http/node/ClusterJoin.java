@@ -5,6 +5,7 @@ import dev.parley.coordination.failure.FailureCause;
 import dev.parley.coordination.zookeeper.connection.Ensemble;
 import dev.parley.coordination.zookeeper.connection.EnsembleConnection;
 import dev.parley.coordination.zookeeper.connection.SecretExchange;
+import dev.parley.coordination.zookeeper.recipe.AnnouncedMember;
 import dev.parley.coordination.zookeeper.recipe.ClusterMaintenanceLock;
 import dev.parley.coordination.zookeeper.recipe.MemberAnnouncement;
 import dev.parley.http.node.config.ZooKeeperSettings;
@@ -15,6 +16,9 @@ import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.store.log.LogIndex;
 import dev.parley.store.table.Checkpoint;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 
 /**
  * Takes a node from its tables on disk into the cluster. It runs on a thread of its own, because it takes as long as the other nodes need to
@@ -59,14 +63,13 @@ final class ClusterJoin {
         runtime.own(server);
         ensembleStart.ensemble().ifPresent(ensemble -> {
             EnsembleConnection connection = connect(ensemble);
-            discovery
-                    .log(connection)
-                    .filter(log -> handOver(connection) && claimName(connection))
-                    .ifPresent(log -> {
-                        runtime.own(voters.start(setup.self().node(), server, connection));
-                        replicaStart.follow(ensemble, connection, log);
-                        runtime.own(this::flushUnlessLogIsLocal);
-                    });
+            Optional<UUID> found = discovery.log(connection);
+            found.ifPresent(log -> requireNoOlderPeer(connection));
+            found.filter(log -> handOver(connection) && claimName(connection)).ifPresent(log -> {
+                runtime.own(voters.start(setup.self().node(), server, connection));
+                replicaStart.follow(ensemble, connection, log);
+                runtime.own(this::flushUnlessLogIsLocal);
+            });
         });
     }
 
@@ -102,6 +105,12 @@ final class ClusterJoin {
         while (!ensemble.maybeServes()
                 && runtime.nanos() - begun < SERVES_WITHIN.toNanos()
                 && runtime.stop().of(LOOK_AT_SERVER_EVERY)) {}
+    }
+
+    /** A node with an empty directory may learn of the members only from ZooKeeper. */
+    private void requireNoOlderPeer(EnsembleConnection connection) {
+        new OlderPeers(setup).requireNoneAt(() -> MemberAnnouncement.read(connection).orElse(List.of()).stream()
+                .map(AnnouncedMember::url));
     }
 
     /**

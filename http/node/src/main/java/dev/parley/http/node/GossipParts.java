@@ -13,7 +13,6 @@ import dev.parley.coordination.health.LoopSupervisor;
 import dev.parley.coordination.health.NodeReports;
 import dev.parley.coordination.zookeeper.log.ReadIndexService;
 import dev.parley.http.api.access.EnforcementMark;
-import dev.parley.http.api.gossip.GossipNames;
 import dev.parley.http.api.gossip.GossipServices;
 import dev.parley.http.node.directory.MemberFile;
 import dev.parley.http.node.peer.PeerTransport;
@@ -64,12 +63,7 @@ final class GossipParts implements AutoCloseable {
         var groups = Groups.open(mesh, ambient.nanos(), ambient.epochMillis(), parts.part("groups"));
         var members = new MemberWatch(new MemberFile(directory), replica, mesh::members, hasEveryPeer, ambient.nanos());
         var channels = Channels.open(
-                mesh,
-                members::knowsMembers,
-                level -> GossipNames.hasLevel(replica, level),
-                ambient.nanos(),
-                ambient.epochMillis(),
-                parts.part("channels"));
+                mesh, members::knowsMembers, ambient.nanos(), ambient.epochMillis(), parts.part("channels"));
         var chat = openChat(mesh, members, directory.resolve("chat"), ambient);
         groups.join("chat_servers", self.node(), Bytes.EMPTY);
         mesh.register(NodeReports.SERVICE, reports);

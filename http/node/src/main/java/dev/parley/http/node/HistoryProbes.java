@@ -1,6 +1,5 @@
 package dev.parley.http.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.http.api.cluster.peer.InternalAnswers;
 import dev.parley.http.node.history.Estrangement;
@@ -8,10 +7,8 @@ import dev.parley.http.node.history.HistoryReport;
 import dev.parley.http.node.peer.PeerClient;
 import dev.parley.http.node.peer.PeerClient.Question;
 import dev.parley.store.data.Limits;
-import dev.parley.store.proof.HistoryChain;
 import java.net.http.HttpClient;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Exchanges {@link HistoryReport}s with other nodes, and remembers the recent ones. Thread-safe.
  *
  * <p>A probe carries the sender's report, so a node also hears from nodes that it does not know, as a founder does that was put back to a
- * copy from before its cluster grew. Probes use a route that every release answers.
+ * copy from before its cluster grew.
  */
 final class HistoryProbes implements AutoCloseable {
 
@@ -127,12 +124,14 @@ final class HistoryProbes implements AutoCloseable {
             unanswered.remove(url);
         }
         if (reply instanceof PeerClient.Reply.Answer(var answer)) {
-            HistoryReport report = HistoryReport.decode(answer.path("history").asText())
-                    .orElseGet(() -> ofEarlierRelease(http, url, answer));
-            remember(report);
-            Estrangement.between(own, report)
-                    .ifPresentOrElse(why -> estranged.put(url, why), () -> estranged.remove(url));
-            return Optional.of(report);
+            Optional<HistoryReport> found =
+                    HistoryReport.decode(answer.path("history").asText());
+            found.ifPresent(report -> {
+                remember(report);
+                Estrangement.between(own, report)
+                        .ifPresentOrElse(why -> estranged.put(url, why), () -> estranged.remove(url));
+            });
+            return found;
         }
         if (reply instanceof PeerClient.Reply.Forbidden
                 && !(estranged.get(url) instanceof Estrangement.SecretRejected)) {
@@ -163,24 +162,6 @@ final class HistoryProbes implements AutoCloseable {
     void forgetStrangersExcept(Set<String> urls) {
         unanswered.keySet().retainAll(urls);
         estranged.keySet().retainAll(urls);
-    }
-
-    /** Earlier releases have no chain, and announce a recovery even if it never starts, so only a ready node is believed. */
-    private HistoryReport ofEarlierRelease(HttpClient http, String url, JsonNode answer) {
-        String log = answer.path("log").asText();
-        List<String> former = new ArrayList<>();
-        answer.path("former_logs").forEach(id -> former.add(id.asText()));
-        boolean recovered = !former.isEmpty()
-                && !former.contains(log)
-                && client.get(http, url, Question.READINESS, Map.of()) instanceof PeerClient.Reply.Answer;
-        return new HistoryReport(
-                new HistoryReport.Sender(answer.path("cluster").asText(), url, url, ""),
-                HistoryReport.Phase.JOINED,
-                log,
-                recovered ? former : List.of(),
-                HistoryReport.VoterList.NONE,
-                0,
-                HistoryChain.EMPTY);
     }
 
     private synchronized Optional<HttpClient> connections() {

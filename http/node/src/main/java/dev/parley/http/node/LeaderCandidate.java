@@ -12,6 +12,9 @@ import java.util.function.BooleanSupplier;
 final class LeaderCandidate implements AutoCloseable {
     private static final Duration LOOK_EVERY = Duration.ofMillis(250);
 
+    /** A new cluster serves only once it has a leader. */
+    private static final Duration LOOK_EVERY_AT_START = Duration.ofMillis(5);
+
     private final LeaderHint hint;
     private final LocalReplica replica;
     private final BooleanSupplier standsAside;
@@ -40,9 +43,11 @@ final class LeaderCandidate implements AutoCloseable {
     }
 
     private void run() {
+        boolean hasStood = false;
         do {
             look();
-        } while (pause.of(LOOK_EVERY));
+            hasStood |= hint.isStanding();
+        } while (pause.of(hasStood ? LOOK_EVERY : LOOK_EVERY_AT_START));
     }
 
     private void look() {

@@ -152,8 +152,8 @@ final class LogDiscovery {
             runtime.replica()
                     .read(
                             "zookeeper",
-                            new OfflineReplica(
-                                    tables.store(), runtime.environment().nanos(), startNanos));
+                            new LevelGate(new OfflineReplica(
+                                    tables.store(), runtime.environment().nanos(), startNanos)));
         }
         if (!hasData && progress.isKeptOut() && !tables.bootstrap().mayFound()) {
             // The peers may have founded their cluster since this node started, and an empty node can take their id.

@@ -4,14 +4,12 @@ import dev.parley.coordination.gossip.PeerAddress;
 import dev.parley.coordination.gossip.chat.ClusterKnowledge;
 import dev.parley.http.node.directory.MemberFile;
 import dev.parley.http.node.runtime.StopSignal;
-import dev.parley.store.command.EntryCodec;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.DamagedTables;
 import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.turns.Mutex;
 import dev.parley.store.turns.Turns;
-import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Members;
 import java.time.Duration;
 import java.util.List;
@@ -44,7 +42,6 @@ final class MemberWatch implements ClusterKnowledge, AutoCloseable {
     private List<PeerAddress> known;
     private List<PeerAddress> saved;
     private volatile boolean knowsMembers;
-    private volatile boolean hasLastingFormats;
     private OptionalLong readySinceNanos = OptionalLong.empty();
     private Position readAt = Position.START;
     private List<PeerAddress> read = List.of();
@@ -87,15 +84,7 @@ final class MemberWatch implements ClusterKnowledge, AutoCloseable {
         return replica.status().ready();
     }
 
-    @Override
-    public boolean hasLastingFormats() {
-        if (!hasLastingFormats) {
-            refreshEarly();
-        }
-        return hasLastingFormats;
-    }
-
-    /** The node's readiness and its first messages should not have to wait for the next round. */
+    /** The node's readiness should not have to wait for the next round. */
     private void refreshEarly() {
         try {
             Turns.exempt(this::refresh);
@@ -150,7 +139,6 @@ final class MemberWatch implements ClusterKnowledge, AutoCloseable {
                 read = Members.all(newest).stream()
                         .map(member -> new PeerAddress(member.node(), member.url()))
                         .toList();
-                hasLastingFormats = ClusterState.formatLevel(newest) >= EntryCodec.LEVEL_OF_LASTING_CHAT;
                 readAt = newest.position();
             }
             return read;

@@ -89,13 +89,11 @@ final class NameClaim {
         return namesakes.stream().filter(member -> !isFormerSelf(member)).findFirst();
     }
 
-    /** This node itself may answer there. The release before this one does not say who answers, but this node would. */
+    /** This node itself may answer there. */
     static boolean isAlive(PeerClient client, AnnouncedMember member) {
         return switch (client.get(member.url(), PeerClient.Question.JOIN)) {
             case PeerClient.Reply.Answer(var content) ->
-                content.path("incarnation")
-                        .asText(member.incarnation().toString())
-                        .equals(member.incarnation().toString());
+                content.path("incarnation").asText().equals(member.incarnation().toString());
             case PeerClient.Reply.Forbidden() -> false;
             case PeerClient.Reply.Nothing nothing -> false;
         };

@@ -103,7 +103,10 @@ public final class Node implements AutoCloseable {
             return "the node is copying the chat from the other members";
         }
         return parts.runtime().replica().isJoined()
-                ? "the node has joined the cluster but has not caught up yet: " + missing()
+                ? parts.runtime()
+                        .replica()
+                        .levelObstacle()
+                        .orElseGet(() -> "the node has joined the cluster but has not caught up yet: " + missing())
                 : parts.state().progress().waitsFor();
     }
 

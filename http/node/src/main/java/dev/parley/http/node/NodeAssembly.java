@@ -3,6 +3,7 @@ package dev.parley.http.node;
 import dev.parley.coordination.config.HealthQueries;
 import dev.parley.coordination.event.EventLog;
 import dev.parley.coordination.gossip.Mesh;
+import dev.parley.coordination.gossip.PeerAddress;
 import dev.parley.coordination.gossip.PeerIdentity;
 import dev.parley.coordination.health.LivenessReconciler;
 import dev.parley.coordination.health.NodeReports;
@@ -25,7 +26,9 @@ import dev.parley.http.audit.AuditWriter;
 import dev.parley.http.message.RequestIds;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.PrometheusSettings;
+import dev.parley.http.node.config.ZooKeeperPeer;
 import dev.parley.http.node.config.ZooKeeperSettings;
+import dev.parley.http.node.directory.MemberFile;
 import dev.parley.http.node.directory.NodeDirectory;
 import dev.parley.http.node.directory.NodeIdentity;
 import dev.parley.http.node.directory.StoreFiles;
@@ -62,6 +65,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -117,6 +121,9 @@ final class NodeAssembly {
         NodeDirectory directory = runtime.own(NodeDirectory.open(config.dataDirectory()));
         var disk = runtime.own(new DiskMonitor(directory.fileKinds(), environment.nanos()));
         NodeSetup setup = identify(directory, disk);
+        var olderPeers = new OlderPeers(setup);
+        olderPeers.requireNoneAt(() -> knownUrls(directory));
+        runtime.own(olderPeers.endChecksOnceReady(runtime.replica(), runtime.stop()));
         PeerIdentity self = setup.self();
         long startNanos = runtime.nanos();
         var board = new StatusBoard(
@@ -178,6 +185,15 @@ final class NodeAssembly {
                 id, environment.epochMillis().getAsLong(), environment.ids().get());
         Plugins plugins = config.plugins().map(Plugins::load).orElse(Plugins.NONE);
         return new NodeSetup(config, version, directory, cluster, self, plugins);
+    }
+
+    /** The configured peers, the last known members, and those that a recovery has removed. */
+    private Stream<String> knownUrls(NodeDirectory directory) {
+        List<ZooKeeperPeer> peers =
+                config.zookeeper() instanceof ZooKeeperSettings.Embedded embedded ? embedded.others() : List.of();
+        return Stream.concat(
+                peers.stream().map(ZooKeeperPeer::url),
+                new MemberFile(directory.gossip()).readWithFormer().stream().map(PeerAddress::url));
     }
 
     private GossipParts openGossip(NodeSetup setup, EnforcementMark mark, JoinProgress progress, StatusBoard board) {

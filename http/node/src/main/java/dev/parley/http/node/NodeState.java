@@ -106,7 +106,7 @@ record NodeState(
 
     @Override
     public String waitingFor() {
-        return progress.waitsFor();
+        return runtime.replica().levelObstacle().orElseGet(progress::waitsFor);
     }
 
     @Override

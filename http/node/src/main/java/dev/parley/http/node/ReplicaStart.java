@@ -112,10 +112,11 @@ final class ReplicaStart {
                 replica,
                 standsAside,
                 runtime.loops().part("leadership")));
-        setup.config().initialAdminToken().ifPresent(token -> holdUntilEnforced(replica, token));
+        var gate = new LevelGate(replica);
+        setup.config().initialAdminToken().ifPresent(token -> holdUntilEnforced(gate, token));
         var self = new AnnouncedMember(setup.self().node(), setup.self().incarnation(), url, setup.version(), false);
         progress.presence().include(self);
-        runtime.replica().open(replica);
+        runtime.replica().open(gate);
         progress.waitsFor("");
         var presence = runtime.own(MemberAnnouncement.open(connection, self, progress.presence()::update));
         // The first thing to go when the node stops, so that the others know that it is on purpose.
@@ -127,7 +128,7 @@ final class ReplicaStart {
         if (setup.config().zookeeper() instanceof ZooKeeperSettings.Embedded) {
             EnsembleAccess.close(connection, () -> runtime.stop().of(AGAIN_SOON));
         } else if (connection.sendsSecret()) {
-            var migration = new PasswordMigration(connection, replica);
+            var migration = new PasswordMigration(connection, gate);
             Thread.ofVirtual()
                     .name("password-migration")
                     .start(runtime.stop().retryingOnDamage(() -> migration.run(runtime.stop())));

@@ -97,7 +97,7 @@ final class StallGuard {
             }
         });
         Set<String> voters = state.voters().view().stream()
-                .flatMap(view -> view.count(Set.of(), 0).seats().stream())
+                .flatMap(view -> view.count(Set.of()).seats().stream())
                 .map(VoterCount.Seat::node)
                 .collect(Collectors.toSet());
         return new StallPolicy.Cluster(self, healthy, voters);

@@ -149,7 +149,15 @@ final class SwitchableReplica implements Replica {
 
     /** See {@link LocalReplica#silence}. It is zero while the node does not follow the log. */
     Duration silence() {
-        return current.get().stage() instanceof Stage.Open(LocalReplica local) ? local.silence() : Duration.ZERO;
+        return current.get().stage() instanceof Stage.Open(LevelGate gate)
+                        && gate.replica() instanceof LocalReplica local
+                ? local.silence()
+                : Duration.ZERO;
+    }
+
+    /** See {@link LevelGate#obstacle}. */
+    Optional<String> levelObstacle() {
+        return current.get().stage() instanceof Stage.Open(LevelGate gate) ? gate.obstacle() : Optional.empty();
     }
 
     /** What the node waits for; empty when it is ready. */
@@ -261,6 +269,12 @@ final class SwitchableReplica implements Replica {
     @Override
     public Optional<UUID> log() {
         return behind().log();
+    }
+
+    @Override
+    public boolean isCaughtUp() {
+        Stage now = current.get().stage();
+        return !(now instanceof Stage.Closing) && behind(now).isCaughtUp();
     }
 
     @Override

@@ -103,12 +103,6 @@ final class NameClaimTest {
     }
 
     @Test
-    void aNodeOfTheReleaseBeforeThisOneIsAliveWhenItAnswers() {
-        answer("{\"cluster\":\"c\",\"zookeeper_connect\":\"zk:1\"}");
-        assertThrows(StartFailure.class, () -> claim(other(false)));
-    }
-
-    @Test
     void aNodeThatWasKilledGetsItsNameBackAtOnce() {
         answerAs(SELF.incarnation());
         identity().rememberIncarnation(OTHER.toString());

@@ -104,12 +104,7 @@ class PeerLinksTest {
                     mesh,
                     Groups.open(mesh, System::nanoTime, System::currentTimeMillis, parts.part("groups")),
                     Channels.open(
-                            mesh,
-                            () -> true,
-                            level -> true,
-                            System::nanoTime,
-                            System::currentTimeMillis,
-                            parts.part("channels")),
+                            mesh, () -> true, System::nanoTime, System::currentTimeMillis, parts.part("channels")),
                     Chat.open(mesh, chat, System::nanoTime, System::currentTimeMillis));
             http = ParleyHttp.listen(
                     new HttpConfig("127.0.0.1", port, name, "test", "1", List.of()),

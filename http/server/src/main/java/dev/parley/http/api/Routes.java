@@ -212,12 +212,7 @@ public final class Routes implements Protocol {
                 new QuotaResource(),
                 new BulkResource(config.node(), explained),
                 new ExportResource(),
-                new BackupResource(
-                        config.cluster(),
-                        node.checkpoints(),
-                        gossip.chat(),
-                        node.facts().formatLevelMax(),
-                        node.environment()),
+                new BackupResource(config.cluster(), node.checkpoints(), gossip.chat(), node.environment()),
                 new HistoryResource(),
                 new CompactResource(),
                 new RestoreResource(nanos),

@@ -2,11 +2,9 @@ package dev.parley.http.etcd;
 
 import dev.parley.http.etcd.message.HeaderResponse;
 import dev.parley.http.etcd.message.ResponseHeader;
-import dev.parley.store.command.EntryCodec;
 import dev.parley.store.data.MapView;
 import dev.parley.store.proof.RevisionGap;
 import dev.parley.store.storage.StateView;
-import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Leadership;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -86,9 +84,9 @@ final class Headers {
         }
     }
 
-    /** A restore takes the leader's epoch back with the log, so the term jumps with the revision, once all nodes compute it that way. */
+    /** A restore takes the leader's epoch back with the log, so the term jumps with the revision. */
     static long termOf(MapView view) {
-        long base = ClusterState.formatLevel(view) >= EntryCodec.LEVEL_OF_WORKERS ? RevisionGap.lastJump(view) : 0;
-        return base + Leadership.in(view).map(Leadership::epoch).orElse(0L);
+        return RevisionGap.lastJump(view)
+                + Leadership.in(view).map(Leadership::epoch).orElse(0L);
     }
 }

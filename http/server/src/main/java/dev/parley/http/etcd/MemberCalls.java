@@ -10,11 +10,9 @@ import dev.parley.http.etcd.message.MemberListRequest;
 import dev.parley.http.etcd.message.MemberRequest;
 import dev.parley.http.etcd.message.MembersResponse;
 import dev.parley.store.command.MemberCommand;
-import dev.parley.store.replica.LevelWait;
 import dev.parley.store.replica.Replica.Refusal;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.Members;
-import java.time.Duration;
 
 /** The service {@code Cluster}. What etcd calls a learner is a member without a vote. */
 record MemberCalls(EtcdNode node, StateAccess store, Headers headers) {
@@ -70,8 +68,7 @@ record MemberCalls(EtcdNode node, StateAccess store, Headers headers) {
     }
 
     private void change(VoterChange change, CallScope scope) {
-        Duration left = LevelWait.await(node.replica(), Voters.FORMAT_LEVEL_MIN, scope.timeout(), EtcdFailure::of);
-        switch (voters().change(change, left)) {
+        switch (voters().change(change, scope.timeout())) {
             case ChangeResult.Committed committed -> {}
             case ChangeResult.Refused(String reason) -> throw EtcdFailure.of(Code.FAILED_PRECONDITION, reason);
             case ChangeResult.Unavailable unavailable -> throw EtcdFailure.of(Refusal.NO_QUORUM);

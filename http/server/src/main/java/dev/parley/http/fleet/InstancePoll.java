@@ -1,7 +1,6 @@
 package dev.parley.http.fleet;
 
 import dev.parley.store.canary.RestartCheck;
-import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.RolloutCommand;
 import dev.parley.store.data.MapView;
 import dev.parley.store.rollout.InstanceReport;
@@ -66,7 +65,7 @@ public record InstancePoll(
         for (RolloutExposure.Trial trial : exposure.trials()) {
             status(trial)
                     .map(status -> status == TrialStatus.TRYING && !restart.isEmpty()
-                            ? statusUntilRestart(view, exposure.changedNames(view, instance, trial.rollout()))
+                            ? statusUntilRestart(exposure.changedNames(view, instance, trial.rollout()))
                             : status)
                     .filter(status -> Rollouts.isWorthRecording(
                             view,
@@ -91,7 +90,7 @@ public record InstancePoll(
                 .filter(mayReport)
                 .toList();
         long revision = received.map(VersionTag::revision).orElse(0L);
-        boolean hasTail = !trials.isEmpty() && TargetParts.areSupported(view);
+        boolean hasTail = !trials.isEmpty();
         return new InstanceReport(
                 client,
                 instance.session(),
@@ -130,13 +129,8 @@ public record InstancePoll(
                 .toList();
     }
 
-    private TrialStatus statusUntilRestart(MapView view, Set<String> changed) {
-        if (!restart.includeAny(changed)) {
-            return TrialStatus.HEALTHY;
-        }
-        return ClusterState.formatLevel(view) >= EntryCodec.LEVEL_OF_RESTARTS
-                ? TrialStatus.NEEDS_RESTART
-                : TrialStatus.TRYING;
+    private TrialStatus statusUntilRestart(Set<String> changed) {
+        return restart.includeAny(changed) ? TrialStatus.NEEDS_RESTART : TrialStatus.HEALTHY;
     }
 
     private Optional<TrialStatus> status(RolloutExposure.Trial trial) {

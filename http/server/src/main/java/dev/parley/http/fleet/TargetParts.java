@@ -1,8 +1,5 @@
 package dev.parley.http.fleet;
 
-import dev.parley.store.command.EntryCodec;
-import dev.parley.store.data.MapView;
-import dev.parley.store.view.ClusterState;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -20,10 +17,6 @@ public final class TargetParts {
     private static final int CHARS_MAX = 128;
 
     private TargetParts() {}
-
-    public static boolean areSupported(MapView view) {
-        return ClusterState.formatLevel(view) >= EntryCodec.LEVEL_OF_STAYS;
-    }
 
     /** @param prefix of paths, or of dotted names in their relaxed spelling */
     public static String of(String prefix) {

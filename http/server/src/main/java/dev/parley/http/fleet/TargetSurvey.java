@@ -134,7 +134,7 @@ public final class TargetSurvey {
         }
         boolean knowsFleet = fleet.isCompleteFor(view, revision, changes);
         String initialFleet = former.initialFleet();
-        if (!stages.isEmpty() && TargetParts.areSupported(view)) {
+        if (!stages.isEmpty()) {
             if (initialFleet.isEmpty() && knowsFleet) {
                 initialFleet = InitialFleet.encode(found.stream()
                         .flatMap(each -> each.capable().stream().map(sighting -> key(each, sighting.name())))

@@ -108,23 +108,6 @@ class MemberCallsTest {
     }
 
     @Test
-    void noVoterChangesBeforeAllMembersAreUpgraded() {
-        try (TestServer upgrading = TestServer.start(facts)) {
-            var older =
-                    new MemberCommand.RegisterMember("n2", new UUID(2, 2), "http://n2", Voters.FORMAT_LEVEL_MIN - 1);
-            upgrading.node().replica().submit(Submission.of(older), Duration.ofMinutes(1));
-            upgrading.node().replica().seekLeadership(true);
-
-            var refusal = upgrading.post("/v3/cluster/member/promote", "{\"ID\":\"" + Headers.idOf("n2") + "\"}");
-
-            assertEquals(503, refusal.status(), refusal::toString);
-            String message = refusal.json().path("message").asText();
-            assertEquals("etcdserver: not capable", message);
-            assertEquals(Set.of("n1"), voting);
-        }
-    }
-
-    @Test
     void theStatusSaysWhetherThisNodeIsALearner() {
         voting.add("n2");
         voting.remove("n1");

@@ -3,8 +3,6 @@ package dev.parley.http.etcd;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.parley.store.command.EntryCodec;
-import dev.parley.store.data.SystemKeys;
 import dev.parley.store.data.TreeStateMap;
 import dev.parley.store.proof.RevisionGap;
 import dev.parley.store.view.Leadership;
@@ -14,9 +12,8 @@ import org.junit.jupiter.api.Test;
 final class RaftTermTest {
     private static final long RESTORED_AT = 1_800_000_000_000_000L;
 
-    private static long term(int formatLevel, long epoch, long... jumps) {
+    private static long term(long epoch, long... jumps) {
         var state = new TreeStateMap();
-        SystemKeys.putNumber(state, SystemKeys.FORMAT_LEVEL, formatLevel);
         Leadership.put(state, new Leadership(epoch, "n1", new UUID(1, 1), 0));
         for (long jump : jumps) {
             RevisionGap.put(state, new RevisionGap(jump - 10, jump));
@@ -26,14 +23,8 @@ final class RaftTermTest {
 
     @Test
     void theTermRisesWithEachRestoreAlthoughTheEpochFalls() {
-        int level = EntryCodec.FORMAT_LEVEL;
-        assertEquals(9_000, term(level, 9_000));
-        assertTrue(term(level, 5, RESTORED_AT) > 9_000);
-        assertTrue(term(level, 5, RESTORED_AT, RESTORED_AT + 1_000_000) > term(level, 9_000, RESTORED_AT));
-    }
-
-    @Test
-    void duringAnUpgradeTheTermIsThatOfTheOldNodes() {
-        assertEquals(5, term(EntryCodec.LEVEL_OF_INTEGRATIONS, 5, RESTORED_AT));
+        assertEquals(9_000, term(9_000));
+        assertTrue(term(5, RESTORED_AT) > 9_000);
+        assertTrue(term(5, RESTORED_AT, RESTORED_AT + 1_000_000) > term(9_000, RESTORED_AT));
     }
 }

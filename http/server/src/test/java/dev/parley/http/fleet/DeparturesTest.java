@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.parley.http.fleet.InstancePoll.Verdict;
 import dev.parley.store.canary.PauseCause;
 import dev.parley.store.canary.TargetMarks;
-import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.RolloutCommand;
 import dev.parley.store.rollout.Audience;
@@ -34,7 +33,7 @@ final class DeparturesTest {
     private static final Target ORDERS = new Target("orders", List.of("prod"));
     private static final Audience ONE = Audience.ofInstances(1, List.of());
 
-    private SimulatedCluster cluster = new SimulatedCluster(EntryCodec.FORMAT_LEVEL);
+    private final SimulatedCluster cluster = new SimulatedCluster();
     private final List<Program> live = new ArrayList<>();
     private int starts;
     private long id;
@@ -424,15 +423,5 @@ final class DeparturesTest {
             successor.leave(false);
         }
         assertEquals("DEPARTURES", after(0));
-    }
-
-    @Test
-    void anOlderFormatLevelWaitsForTheRestartWithoutAPause() {
-        cluster = new SimulatedCluster(EntryCodec.LEVEL_OF_STAYS);
-        readAtStart = List.of("db.pool");
-        begin(1, ONE);
-        assertEquals("RUNNING", after(200));
-        restart(canaries().getFirst(), true);
-        assertEquals("FINISHED", after(70));
     }
 }

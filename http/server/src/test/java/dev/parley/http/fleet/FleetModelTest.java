@@ -3,7 +3,6 @@ package dev.parley.http.fleet;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.store.Tier;
-import dev.parley.store.command.EntryCodec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,13 +14,11 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * Random fleets on the real state machine and the real selection of values. The properties {@code fleet.first} and {@code fleet.seeds}
- * choose other seeds, as in {@code .ci/test FleetModelTest -Dfleet.seeds=100000}. With {@code fleet.level}, the same fleets
- * show how the rules of an older format level fail.
+ * choose other seeds, as in {@code .ci/test FleetModelTest -Dfleet.seeds=100000}.
  */
 @Tag("slow")
 @Tag("shift-5")
 final class FleetModelTest {
-    private static final int LEVEL = Integer.getInteger("fleet.level", EntryCodec.FORMAT_LEVEL);
     private static final int FIRST = Integer.getInteger("fleet.first", 0);
     private static final int SEEDS = Integer.getInteger("fleet.seeds", Tier.seeds(2_400));
 
@@ -31,7 +28,7 @@ final class FleetModelTest {
         Map<String, Integer> outcomes = new TreeMap<>();
         List<String> faults = new ArrayList<>();
         for (int seed = FIRST; seed < FIRST + SEEDS; seed++) {
-            var fleet = new RandomFleet(seed, LEVEL);
+            var fleet = new RandomFleet(seed);
             try {
                 fleet.run(new FleetJudge(seed, fleet, outcomes));
             } catch (AssertionError fault) {

@@ -58,8 +58,8 @@ final class RandomFleet {
     private int secondNodeSilentUntil;
     private int queryDownUntil;
 
-    RandomFleet(long seed, int formatLevel) {
-        cluster = new SimulatedCluster(formatLevel);
+    RandomFleet(long seed) {
+        cluster = new SimulatedCluster();
         random = new SplittableRandom(seed);
         services = List.of("orders", "billing", "mail").subList(0, random.nextInt(1, 4));
         isProtected = random.nextInt(3) == 0;

@@ -64,12 +64,12 @@ final class SimulatedCluster {
     private long epoch;
     private long configRevision;
 
-    SimulatedCluster(int formatLevel) {
+    SimulatedCluster() {
         StateMachine.apply(map, ++index, 100, new LogEntry.Open(new UUID(7, 7), NODE));
         writer = index;
         run(new MemberCommand.RegisterMember(NODE, new UUID(1, 1), "http://n1", EntryCodec.FORMAT_LEVEL));
         elect();
-        run(new LeaderCommand.RaiseFormatLevel(epoch, formatLevel));
+        run(new LeaderCommand.RaiseFormatLevel(epoch, EntryCodec.FORMAT_LEVEL));
         tick(1);
     }
 
@@ -175,7 +175,7 @@ final class SimulatedCluster {
                             status,
                             List.of(instance.client().name()),
                             List.of(instance.session()),
-                            TargetParts.areSupported(map) ? instance.scope().part() : "")));
+                            instance.scope().part())));
         }
         Map<String, String> values = merge(
                 new ClientMap(map, instance.client(), ClientMap.Reader.NOBODY, Set.copyOf(exposure.withheld())),

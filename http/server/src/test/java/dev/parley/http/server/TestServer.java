@@ -437,13 +437,7 @@ public final class TestServer implements AutoCloseable {
         return new GossipServices(
                 mesh,
                 Groups.open(mesh, System::nanoTime, System::currentTimeMillis, parts.part("groups")),
-                Channels.open(
-                        mesh,
-                        () -> true,
-                        level -> true,
-                        System::nanoTime,
-                        System::currentTimeMillis,
-                        parts.part("channels")),
+                Channels.open(mesh, () -> true, System::nanoTime, System::currentTimeMillis, parts.part("channels")),
                 Chat.open(
                         mesh,
                         cluster,

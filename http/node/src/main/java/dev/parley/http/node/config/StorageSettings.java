@@ -37,6 +37,12 @@ public record StorageSettings(
         if (level > EntryCodec.FORMAT_LEVEL) {
             throw sources.broken(Setting.CLUSTER_FORMAT_LEVEL_MAX, "at most the level that parley --version shows");
         }
+        if (level < EntryCodec.LOWEST_SERVED_LEVEL) {
+            throw sources.broken(
+                    Setting.CLUSTER_FORMAT_LEVEL_MAX,
+                    "at least " + EntryCodec.LOWEST_SERVED_LEVEL
+                            + " (to leave a lower level, raise or remove the setting on all nodes first)");
+        }
         return OptionalInt.of(level);
     }
 }

@@ -128,6 +128,15 @@ public final class NodeIdentity {
         write("incarnations", all.substring(0, Math.min(all.length(), INCARNATIONS_CHARS_MAX)));
     }
 
+    /** Whether a version after 1.5 has served requests from this directory, which proves the cluster's format level. */
+    public boolean hasServed() {
+        return read("served").isPresent();
+    }
+
+    public void rememberService() {
+        write("served", "true");
+    }
+
     /** Where an external ZooKeeper was at the last start. */
     public Optional<String> knownZooKeeper() {
         return read("zookeeper");

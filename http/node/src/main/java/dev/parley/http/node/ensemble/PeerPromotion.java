@@ -61,7 +61,8 @@ public final class PeerPromotion {
         List<Integer> peers =
                 settings.peers().stream().map(ZooKeeperPeer::serverId).toList();
         while (stop.of(ROUND_INTERVAL)) {
-            Optional<EnsembleView> view = voters.view().filter(known -> VoterAutopilot.acceptsChanges(replica));
+            Optional<EnsembleView> view =
+                    voters.view().filter(known -> replica.status().ready());
             if (view.isEmpty()) {
                 continue;
             }

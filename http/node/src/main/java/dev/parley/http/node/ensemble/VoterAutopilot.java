@@ -3,14 +3,12 @@ package dev.parley.http.node.ensemble;
 import dev.parley.coordination.zookeeper.voters.VoterChange;
 import dev.parley.coordination.zookeeper.voters.VoterCount;
 import dev.parley.coordination.zookeeper.voters.VoterPolicy;
-import dev.parley.http.api.cluster.Voters;
 import dev.parley.http.api.cluster.Voters.ChangeResult;
 import dev.parley.http.node.config.VoterSettings;
 import dev.parley.http.node.runtime.StopSignal;
 import dev.parley.store.command.MemberCommand;
 import dev.parley.store.command.Submission;
 import dev.parley.store.replica.Replica;
-import dev.parley.store.view.ClusterState;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -73,19 +71,7 @@ public final class VoterAutopilot {
     }
 
     private boolean mayAct() {
-        return replica.status().leader() && acceptsChanges(replica);
-    }
-
-    /** Whether this node is up to date, and all members can follow a change of the voters. */
-    static boolean acceptsChanges(Replica replica) {
-        return replica.status().ready()
-                && replica.view()
-                        .map(newest -> {
-                            try (newest) {
-                                return ClusterState.formatLevel(newest) >= Voters.FORMAT_LEVEL_MIN;
-                            }
-                        })
-                        .orElse(false);
+        return replica.status().leader() && replica.status().ready();
     }
 
     private boolean request(VoterChange change) {

@@ -66,7 +66,7 @@ public final class VoterService implements Voters {
     @Override
     public Optional<VoterCount> count() {
         Set<String> live = liveNodes();
-        return view().map(view -> view.count(live, liveOlderNodes(view, live)));
+        return view().map(view -> view.count(live));
     }
 
     @Override
@@ -97,20 +97,5 @@ public final class VoterService implements Voters {
                     }
                 })
                 .orElse(List.of());
-    }
-
-    private long liveOlderNodes(EnsembleView view, Set<String> live) {
-        Set<String> unregistered = new HashSet<>(live);
-        view.servers().stream().map(ServerRecord::node).forEach(unregistered::remove);
-        return replica.view()
-                .map(newest -> {
-                    try (newest) {
-                        return Members.all(newest).stream()
-                                .filter(member -> member.formatLevel() < FORMAT_LEVEL_MIN)
-                                .filter(member -> unregistered.contains(member.node()))
-                                .count();
-                    }
-                })
-                .orElse(0L);
     }
 }

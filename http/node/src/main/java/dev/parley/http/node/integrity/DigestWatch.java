@@ -127,7 +127,7 @@ public final class DigestWatch {
 
     /**
      * Any node without access control serves its digest. The address of a member may have passed to a node of another cluster, or lead to
-     * another member, whose vote would then count twice. Earlier releases report neither their name nor, at first, their log.
+     * another member, whose vote would then count twice. A node reports no log until it has joined.
      */
     private boolean answersAtItsUrl(Member member) {
         if (!(ask.apply(member.url(), Question.FRESHNESS) instanceof PeerClient.Reply.Answer(var content))) {
@@ -139,7 +139,7 @@ public final class DigestWatch {
                         || replica.log().map(UUID::toString).orElse(log).equals(log))
                 && HistoryReport.decode(content.path("history").asText())
                         .map(report -> report.sender().node().equals(member.node()))
-                        .orElse(true);
+                        .orElse(false);
     }
 
     private Optional<String> digest(String url, String query) {

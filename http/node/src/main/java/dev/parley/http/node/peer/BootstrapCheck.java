@@ -115,7 +115,7 @@ public final class BootstrapCheck {
     public Optional<String> otherClusterOfPeers(String own) {
         List<String> ids = others.stream()
                 .flatMap(peer -> Optional.ofNullable(lastAnswers.get(peer)).stream())
-                .filter(word -> word.followsLog() || word.bringsData())
+                .filter(Word::followsLog)
                 .map(Word::cluster)
                 .toList();
         return ids.contains(own)
@@ -130,13 +130,11 @@ public final class BootstrapCheck {
     /**
      * What a peer says of itself.
      *
-     * @param bringsData whether it has restored a backup and waits for all peers, as earlier releases do
      * @param otherServers the ids in its ensemble, without its own; empty if it runs a release that does not report them
      */
     private record Word(
             String cluster,
             boolean followsLog,
-            boolean bringsData,
             boolean zookeeperEmpty,
 
             Optional<Set<Integer>> otherServers,
@@ -154,7 +152,6 @@ public final class BootstrapCheck {
                 var word = new Word(
                         content.path("cluster").asText(""),
                         content.path("follows_log").asBoolean(true),
-                        content.path("brings_data").asBoolean(false),
                         content.path("zookeeper_empty").asBoolean(false),
                         serverIds(content.path("other_servers")),
                         serverIds(content.path("disputed_servers")).orElse(Set.of()));
@@ -171,7 +168,7 @@ public final class BootstrapCheck {
      * directories hold is no matter here, or a first formation that was interrupted could never be finished.
      */
     public boolean mayFound() {
-        Predicate<Word> hasNoData = word -> !word.followsLog() && !word.bringsData();
+        Predicate<Word> hasNoData = word -> !word.followsLog();
         return mayBegin
                 && !followsLog()
                 && others.stream().allMatch(peer -> of(peer).filter(hasNoData).isPresent());

@@ -133,11 +133,7 @@ public final class InternalApi implements InternalAnswers {
             case FRESHNESS -> {
                 BootstrapCheck now = freshness.get();
                 HistoryReport own = histories.exchange(history);
-                // Earlier releases read "former_logs" and "log" instead of "history".
-                yield "{\"cluster\":\"" + cluster + "\",\"follows_log\":" + now.followsLog() + ",\"former_logs\":"
-                        + own.replacedLogs().stream()
-                                .map(log -> "\"" + log + "\"")
-                                .toList() + ",\"zookeeper_empty\":"
+                yield "{\"cluster\":\"" + cluster + "\",\"follows_log\":" + now.followsLog() + ",\"zookeeper_empty\":"
                         + now.zookeeperBeganEmpty() + ",\"other_servers\":" + now.otherServerIds()
                         + ",\"disputed_servers\":" + now.disputedServerIds() + ",\"log\":\""
                         + now.log().map(UUID::toString).orElse("") + "\",\"history\":\"" + own.encode() + "\"}";

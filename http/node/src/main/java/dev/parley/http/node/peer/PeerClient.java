@@ -58,7 +58,7 @@ public final class PeerClient {
     public record Question(String path, Predicate<JsonNode> isAnswer) {
         public static final Question FRESHNESS = new Question(InternalApi.FRESHNESS, "cluster", "follows_log");
         public static final Question JOIN = new Question(InternalApi.JOIN, "cluster", "zookeeper_connect");
-        public static final Question READINESS = new Question("/readyz", "ready");
+        public static final Question STATUS = new Question("/v1/status", "node", "cluster", "version");
 
         public Question(String path, String... fields) {
             this(path, PeerResponse.withFields(fields));

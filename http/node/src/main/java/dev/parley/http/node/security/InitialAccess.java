@@ -11,12 +11,9 @@ import dev.parley.store.view.Access;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Carries out {@code access.initial-admin-file}: a cluster serves no request before access control is enforced. */
 public final class InitialAccess {
-    private static final Logger LOG = LoggerFactory.getLogger(InitialAccess.class);
     private static final String USER = "admin";
     private static final Duration SUBMIT_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
@@ -52,21 +49,13 @@ public final class InitialAccess {
      */
     public boolean establish(StopSignal stop) {
         while (isPending()) {
-            if (replica.status().ready() && isRefusedByOlderNodes(replica.submit(submission, SUBMIT_TIMEOUT))) {
-                // Such a cluster is not new, and waiting would stall its rolling upgrade.
-                LOG.warn(
-                        "access.initial-admin-file was not applied, because the cluster has nodes of an earlier version");
-                return true;
+            if (replica.status().ready()) {
+                replica.submit(submission, SUBMIT_TIMEOUT);
             }
             if (isPending() && !stop.of(RETRY_INTERVAL)) {
                 return false;
             }
         }
         return true;
-    }
-
-    private static boolean isRefusedByOlderNodes(Replica.Result result) {
-        return result instanceof Replica.Result.NotApplied(Replica.Refusal why)
-                && why == Replica.Refusal.UPGRADE_UNFINISHED;
     }
 }

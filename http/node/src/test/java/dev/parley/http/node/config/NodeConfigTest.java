@@ -252,6 +252,7 @@ final class NodeConfigTest {
                     storage.memtable-bytes | 64Mb | storage.memtable-bytes must be a whole number with a unit, such as 512B, 64KiB, 64MiB or 1GiB, was 64Mb (command line)
                     storage.memtable-bytes | 1KiB | storage.memtable-bytes must be from 1MiB to 1GiB, was 1KiB (command line)
                     cluster.format-level-max | 160 | cluster.format-level-max must be at most the level that parley --version shows, was 160 (command line)
+                    cluster.format-level-max | 21 | cluster.format-level-max must be at least 23 (to leave a lower level, raise or remove the setting on all nodes first), was 21 (command line)
                     logging.format     | xml      | logging.format must be text or json, was xml (command line)
                     cluster.secret     | short    | cluster.secret must be at least 16 characters without spaces, was 5 characters (command line)
                     cluster.secret-file | /nowhere/at/all | cluster.secret-file must be a readable file, was /nowhere/at/all (command line)

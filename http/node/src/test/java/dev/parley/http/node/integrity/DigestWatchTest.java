@@ -57,7 +57,8 @@ final class DigestWatchTest {
         for (String name : List.of("n2", "n3")) {
             submit(
                     mine,
-                    new MemberCommand.RegisterMember(name, new UUID(1, EntryCodec.FORMAT_LEVEL), "http://" + name, 1));
+                    new MemberCommand.RegisterMember(
+                            name, new UUID(1, EntryCodec.FORMAT_LEVEL), "http://" + name, EntryCodec.FORMAT_LEVEL));
         }
         return new DigestWatch("parley", "n1", mine.replica(), this::answer, told::add, (of, why) -> given.add(of))
                 .look();
@@ -99,8 +100,7 @@ final class DigestWatchTest {
         assertEquals(1, look().size());
         assertEquals(List.of(), given);
 
-        // The first releases do not report their names.
-        freshness = url -> "{\"cluster\":\"parley\",\"follows_log\":true}";
+        freshness = url -> freshnessOf("parley", url.substring("http://".length()));
         assertEquals(2, look().size());
         assertEquals(1, given.size());
     }

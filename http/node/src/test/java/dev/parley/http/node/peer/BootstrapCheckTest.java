@@ -96,15 +96,6 @@ final class BootstrapCheckTest {
     }
 
     @Test
-    void besideAStateOutOfABackupZooKeeperBeginsButOnlyThatNodeFoundsTheLog() throws IOException {
-        ZooKeeperPeer restored =
-                peer(200, "{\"cluster\":\"c\",\"follows_log\":false,\"brings_data\":true,\"zookeeper_empty\":true}");
-        var empty = freshness(true, false, restored, peer(200, false, true));
-        assertEquals(Optional.of(true), empty.isFirstFormation(pause));
-        assertFalse(empty.mayFound());
-    }
-
-    @Test
     void aListOfOtherServersIsNoticedUnlessAPeerWithDataConfirmsIt() throws IOException {
         ZooKeeperPeer agrees = server(1, "{\"follows_log\":true,\"other_servers\":[2,3]}");
         ZooKeeperPeer differs = server(2, "{\"follows_log\":true,\"other_servers\":[1,4]}");

@@ -118,7 +118,7 @@ final class AgreedRights implements AutoCloseable {
     }
 
     private Optional<Long> readNewest() {
-        boolean follows = replica.status().ready(); // first, so that it holds for the state that is read
+        boolean follows = replica.isCaughtUp(); // first, so that it holds for the state that is read
         Optional<StateView> newest = replica.view();
         if (newest.isEmpty()) {
             return Optional.empty();
@@ -215,7 +215,7 @@ final class AgreedRights implements AutoCloseable {
 
     /** Whether this node knows, or knew within the last hour, what the cluster has agreed on. */
     boolean areCurrent() {
-        boolean follows = replica.status().ready();
+        boolean follows = replica.isCaughtUp();
         if (follows && !hasFollowed) {
             refresh();
         }

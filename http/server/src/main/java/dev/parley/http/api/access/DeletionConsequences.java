@@ -3,7 +3,6 @@ package dev.parley.http.api.access;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.read.RolloutAccess;
 import dev.parley.store.access.Verb;
-import dev.parley.store.command.EntryCodec;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.MapView;
@@ -54,7 +53,6 @@ final class DeletionConsequences {
                         .orElse(0L)
                 - 1;
         return before < ClusterState.compactionRevision(view)
-                        || ClusterState.formatLevel(view) < EntryCodec.LEVEL_OF_PLANS
                 ? Optional.empty()
                 : Optional.of(new DeletionConsequences(caller, view, before, after));
     }

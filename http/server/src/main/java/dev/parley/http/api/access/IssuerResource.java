@@ -92,8 +92,7 @@ public final class IssuerResource implements Resource {
         String name = name(ctx);
         ApiRequest request = ApiRequest.of(ctx);
         Answer answer = AccessResource.write(
-                request,
-                body -> sealer.sealIfPossible(requireCallable(requirePlain(IssuerFields.read(name, body))), request));
+                request, body -> sealer.sealIfPossible(requireCallable(requirePlain(IssuerFields.read(name, body)))));
         if (answer.status() == 200) {
             issuers.refetch(name);
         }

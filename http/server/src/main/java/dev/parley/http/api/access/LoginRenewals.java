@@ -5,7 +5,6 @@ import dev.parley.store.command.Submission;
 import dev.parley.store.merkle.Sha256;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.StateView;
-import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Logins;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -62,14 +61,14 @@ final class LoginRenewals {
                     .getLong();
             long expiry = Math.max(firstExpiry, Logins.expiresAtMillis(view, id));
             if (expiry > epochMillis.getAsLong() && isDue(expiry)) {
-                renew(new RenewLogin(id, nextExpiry()), ClusterState.formatLevel(view));
+                renew(new RenewLogin(id, nextExpiry()));
             }
             return expiry;
         }
     }
 
-    private void renew(RenewLogin renewal, int formatLevel) {
-        if (formatLevel >= renewal.sinceLevel() && renewing.add(renewal.id())) {
+    private void renew(RenewLogin renewal) {
+        if (renewing.add(renewal.id())) {
             replica.submit(Submission.of(renewal), WRITE_TIMEOUT, result -> renewing.remove(renewal.id()));
         }
     }

@@ -4,13 +4,10 @@ import dev.parley.coordination.gossip.group.OwnedMember;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.cluster.metrics.HoldingKind;
 import dev.parley.store.access.AccessKind;
-import dev.parley.store.command.EntryCodec;
 import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.MapView;
 import dev.parley.store.view.Access;
-import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Holdings;
-import dev.parley.store.view.Leases;
 import dev.parley.store.view.LimitCheck;
 import dev.parley.store.view.Ownership;
 import java.util.List;
@@ -32,7 +29,7 @@ record UserHoldings(Caller caller, MapView view, long revision, String user) {
     /** One entry for each owner who holds items of a kind that is part of the replicated state. Expired tokens do not count. */
     List<Entry> of(HoldingKind kind, long nowMillis) {
         return byOwner(owner -> switch (kind) {
-            case LEASES -> new Entry(kind.text(), owner, leaseCount(owner), List.of());
+            case LEASES -> new Entry(kind.text(), owner, Holdings.LEASES.of(view, owner), List.of());
             case TOKENS -> entry(kind, owner, tokenIds(owner, nowMillis), id -> true);
             case PROCESSES -> owned(kind, owner, AccessKind.PROCESS);
             case HOOKS -> owned(kind, owner, AccessKind.HOOK);
@@ -94,16 +91,6 @@ record UserHoldings(Caller caller, MapView view, long revision, String user) {
 
     private List<Entry> byOwner(Function<String, Entry> entryOf) {
         return owners().map(entryOf).filter(entry -> entry.count() > 0).toList();
-    }
-
-    private long leaseCount(String owner) {
-        if (ClusterState.formatLevel(view) >= EntryCodec.LEVEL_OF_SHARES) {
-            return Holdings.LEASES.of(view, owner);
-        }
-        // The counts of the former levels leave out old leases and those of deleted users.
-        long[] count = {0};
-        Leases.visitOwned(view, 0, owner::equals, lease -> ++count[0] > 0);
-        return count[0];
     }
 
     private Entry owned(HoldingKind kind, String owner, AccessKind access) {

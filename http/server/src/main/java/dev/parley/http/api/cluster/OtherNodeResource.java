@@ -20,7 +20,6 @@ import dev.parley.http.api.route.Route;
 import dev.parley.http.api.route.Route.Handling;
 import dev.parley.http.api.route.RouteRights;
 import dev.parley.http.audit.AuditClass;
-import dev.parley.http.audit.LegacySentences;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
@@ -52,7 +51,6 @@ public final class OtherNodeResource implements Resource {
     private static final Duration CONNECT_WITHIN = Duration.ofSeconds(2);
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(5);
     private static final Pattern UNESCAPED = Pattern.compile("[^\\w%&=+.-]+");
-    private static final Pattern FOLD = Pattern.compile("(^|&)fold(=[^&]*)?(?=&|$)");
     private static final ObjectReader JSON = new JsonMapper().reader();
 
     private final Replica replica;
@@ -112,15 +110,10 @@ public final class OtherNodeResource implements Resource {
         });
     }
 
-    /** During a rolling upgrade, the member may run Parley 1.0, which refuses the parameter fold and writes no sentences. */
     private Answer searchAuditLog(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
-        boolean folds = request.params(AuditResource.PARAMETERS).has("fold");
-        Answer answer = forward(ctx, "/v1/audit", request.query());
-        if (folds && answer.status() == 400) {
-            answer = forward(ctx, "/v1/audit", FOLD.matcher(request.query()).replaceAll(""));
-        }
-        return rewritten(answer, page -> page.path("entries").forEach(LegacySentences::complete));
+        request.params(AuditResource.PARAMETERS);
+        return forward(ctx, "/v1/audit", request.query());
     }
 
     private static Answer rewritten(Answer answer, Consumer<JsonNode> change) {

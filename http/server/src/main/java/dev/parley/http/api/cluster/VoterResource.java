@@ -3,7 +3,6 @@ package dev.parley.http.api.cluster;
 import dev.parley.coordination.gossip.chat.ChatHealth;
 import dev.parley.coordination.gossip.chat.ChatStatus;
 import dev.parley.coordination.zookeeper.voters.VoterChange;
-import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.cluster.Voters.ChangeResult;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
@@ -17,7 +16,6 @@ import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.store.data.MapView;
-import dev.parley.store.replica.LevelWait;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.view.Members;
 import io.javalin.http.Context;
@@ -85,7 +83,9 @@ public final class VoterResource implements Resource {
      */
     void demoteBeforeRemoval(ApiRequest request, String node, Duration timeout) {
         if (facts.voters().haveChanged() && votes(node)) {
-            apply(request, VoterChange.demote(node), timeout);
+            refuseFence(request);
+            // This needs no read, which a node would refuse while the member keeps the format level too low.
+            change(VoterChange.demote(node), timeout);
         }
     }
 
@@ -93,10 +93,14 @@ public final class VoterResource implements Resource {
         return facts.voters().count().flatMap(count -> count.seatOf(node)).isPresent();
     }
 
-    private void apply(ApiRequest request, VoterChange change, Duration timeout) {
+    private static void refuseFence(ApiRequest request) {
         if (request.hasHeader("Parley-Fence")) {
             throw Problem.header("Parley-Fence", "Changing the voters does not support the Parley-Fence header.");
         }
+    }
+
+    private void apply(ApiRequest request, VoterChange change, Duration timeout) {
+        refuseFence(request);
         // A new node serves a moment before it has registered, and a script may promote it at once.
         Duration left = timeout.minus(waitWhile(
                 () -> change.promoted()
@@ -114,8 +118,11 @@ public final class VoterResource implements Resource {
             // A voter keeps its seat when its registration is removed.
             change.demoted().filter(node -> !votes(node)).ifPresent(node -> requireMember(read.view(), node));
         }
-        Duration forChange = LevelWait.await(request.replica(), Voters.FORMAT_LEVEL_MIN, left, Outcomes::refusal);
-        switch (facts.voters().change(change, forChange)) {
+        change(change, left);
+    }
+
+    private void change(VoterChange change, Duration timeout) {
+        switch (facts.voters().change(change, timeout)) {
             case ChangeResult.Committed committed -> {}
             case ChangeResult.Refused(String reason) ->
                 throw Problem.of(ProblemType.VOTER_CHANGE_REFUSED, reason + ".");

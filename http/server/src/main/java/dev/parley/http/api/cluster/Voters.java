@@ -8,9 +8,6 @@ import java.util.Optional;
 /** The voters of the embedded ensemble, as this node sees them. Thread-safe. */
 public interface Voters {
 
-    /** Nodes that read this format level register their servers, and can follow a change of the voters. */
-    int FORMAT_LEVEL_MIN = 7;
-
     /** For a node without an embedded ensemble. */
     Voters NONE = Optional::empty;
 
@@ -27,7 +24,7 @@ public interface Voters {
         return false;
     }
 
-    /** Waits until the change is committed, or the timeout has passed. The caller has checked the cluster's format level. */
+    /** Waits until the change is committed, or the timeout has passed. */
     default ChangeResult change(VoterChange change, Duration timeout) {
         return new ChangeResult.Refused("the cluster uses an external ZooKeeper");
     }

@@ -2,12 +2,8 @@ package dev.parley.http.api.config;
 
 import dev.parley.coordination.config.ConfigChecker;
 import dev.parley.coordination.config.ConfigProposer;
-import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.route.ApiRequest;
-import dev.parley.store.command.EntryCodec;
-import dev.parley.store.config.ConfigLevel;
-import dev.parley.store.replica.Replica;
 import dev.parley.store.view.ApplicationSchemas;
 import java.util.List;
 import java.util.OptionalLong;
@@ -52,10 +48,6 @@ public record ApplicationGate(ConfigChecker checker, LongSupplier nanos) {
             ConfigProposer.Request change,
             ProposedLayers layers,
             Set<String> applications) {
-        if (!applications.isEmpty()
-                && !ConfigLevel.isSupportedByAllMembers(read.view(), EntryCodec.LEVEL_OF_APPLICATION_SCHEMAS)) {
-            throw Outcomes.refusal(Replica.Refusal.UPGRADE_UNFINISHED);
-        }
         List<ConfigChecker.Fault> faults =
                 ApplicationCheck.faults(checker, layers, request.caller(), change.changes(), applications);
         if (!faults.isEmpty()) {

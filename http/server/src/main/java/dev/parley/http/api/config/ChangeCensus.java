@@ -4,7 +4,6 @@ import dev.parley.coordination.config.ConfigProposer;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.coordination.secret.SealingFailure;
 import dev.parley.coordination.secret.SealingKeys;
-import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.instance.FleetDirectory;
 import dev.parley.http.api.read.OpenRead;
@@ -13,24 +12,20 @@ import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.fleet.TargetSurvey;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.ConfigCommand;
-import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.WithCensus;
-import dev.parley.store.config.ConfigLevel;
 import dev.parley.store.config.ProtectionCheck;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.LayerPath;
 import dev.parley.store.data.MapView;
-import dev.parley.store.replica.Replica;
 import dev.parley.store.rollout.Census;
-import dev.parley.store.rollout.RolloutPlan;
 import dev.parley.store.view.ConfigEntry;
 import java.util.List;
 import java.util.Optional;
 
 /** Takes the census of a change that a request asks for, if the change is a roll-out or a protection wants it to be one. */
 public record ChangeCensus(FleetDirectory directory, SealingKeys keys) {
-    /** Empty if the change needs no census, or if a node of an older version could not read one. */
+    /** Empty if the change needs no census. */
     public Optional<Census> take(ApiRequest request, ConfigProposer.Request change) {
         try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), change.timeout()).open(request.replica())) {
             return take(request.caller(), read, change);
@@ -45,12 +40,6 @@ public record ChangeCensus(FleetDirectory directory, SealingKeys keys) {
 
     Optional<Census> take(Caller caller, OpenRead read, ConfigProposer.Request change) {
         if (change.plan().isEmpty() && !needsRollout(read.view(), read.revision(), change)) {
-            return Optional.empty();
-        }
-        if (!ConfigLevel.isSupportedByAllMembers(read.view(), EntryCodec.LEVEL_OF_TARGETS)) {
-            if (change.plan().filter(RolloutPlan::countsInstances).isPresent()) {
-                throw Outcomes.refusal(Replica.Refusal.UPGRADE_UNFINISHED);
-            }
             return Optional.empty();
         }
         Census census = new TargetSurvey(read.view(), read.revision(), change.changes(), directory.fleet(read.view()))

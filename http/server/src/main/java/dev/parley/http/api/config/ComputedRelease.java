@@ -12,12 +12,10 @@ import dev.parley.store.command.ComputedChange;
 import dev.parley.store.command.ConfigCommand;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.ConfigScope;
-import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.config.ChangeFootprint;
 import dev.parley.store.data.MapView;
 import dev.parley.store.replica.Replica.Result;
-import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.ConfigProposal;
 import dev.parley.store.view.ConfigProposals;
 import java.util.List;
@@ -105,9 +103,6 @@ public final class ComputedRelease implements ChangeComputation {
             latest.ifPresent(
                     change -> ConfigChanges.requireRights(attempts.request().caller(), Verb.WRITE, change));
             Optional<Command> command = latest.map(change -> check.command(read, change));
-            if (ClusterState.formatLevel(read.view()) < EntryCodec.LEVEL_OF_SERIAL_CHANGES) {
-                return command;
-            }
             // If the key were not recorded, a repetition of the request would revert a later change.
             return command.or(() -> attempts.hasIdempotencyKey()
                             ? Optional.of(new ConfigCommand.KeepConfig())

@@ -135,7 +135,8 @@ public record ConfigChanges(
 
     static void requireKnownTargets(Caller caller, Optional<Census> census, List<String> untried) {
         if (!untried.isEmpty()) {
-            Census taken = census.orElseThrow(() -> Outcomes.refusal(Replica.Refusal.UPGRADE_UNFINISHED));
+            // Only a roll-out can name targets, and a roll-out always has a census.
+            Census taken = census.orElseThrow();
             TargetJson.requireKnown(caller, taken, untried, why -> Problem.field("/untried", why));
         }
     }

@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.coordination.secret.SealingFailure;
 import dev.parley.coordination.secret.SealingKeys;
-import dev.parley.http.api.answer.Outcomes;
-import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
@@ -23,10 +21,8 @@ import dev.parley.http.message.Request;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
-import dev.parley.store.config.ConfigLevel;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
-import dev.parley.store.replica.Replica;
 import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.List;
@@ -61,11 +57,10 @@ public final class ConfigSealResource implements Resource {
         Duration timeout = request.onlyTimeout();
         Secret secret = parse(request);
         request.caller().require(Need.of(Verb.WRITE, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(secret.layer()))));
-        try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), timeout).open(request.replica())) {
-            if (!ConfigLevel.isSupportedByAllMembers(read.view())) {
-                throw Outcomes.refusal(Replica.Refusal.UPGRADE_UNFINISHED);
-            }
-        }
+        // The caller's permissions are checked against the newest state.
+        new ReadLevel(false, 0, Optional.empty(), timeout)
+                .open(request.replica())
+                .close();
         if (!secret.source().equals(secret.layer())) {
             request.trail().describe("reseal a secret of " + secret.source() + " for " + secret.layer());
             // The copy discloses the secret to every reader of the other layer.

@@ -38,12 +38,12 @@ final class DigestEvaluation implements AutoCloseable {
     }
 
     Answer withHeaders(Answer answer, String digest) {
-        session.ifPresent(own -> own.addHeader(read, answer));
+        session.ifPresent(own -> own.addHeader(answer));
         return read.mark(answer.header("ETag", '"' + etag(digest) + '"'));
     }
 
     private String etag(String digest) {
-        return session.map(own -> own.tag(read, digest)).orElse(digest);
+        return session.map(own -> own.tag(digest)).orElse(digest);
     }
 
     static Problem refusal(OpenRead read, UnrepresentableConfig cause) {
@@ -57,6 +57,6 @@ final class DigestEvaluation implements AutoCloseable {
     @Override
     public void close() {
         request.heap().release(reservedBytes);
-        session.ifPresent(own -> own.finish(request, read, readers));
+        session.ifPresent(own -> own.finish(request, readers));
     }
 }

@@ -16,13 +16,11 @@ import dev.parley.store.access.Verb;
 import dev.parley.store.canary.TargetMarks;
 import dev.parley.store.canary.TargetRules;
 import dev.parley.store.command.Outcome;
-import dev.parley.store.config.ConfigLevel;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.ReadThrough;
 import dev.parley.store.data.Version;
-import dev.parley.store.replica.Replica;
 import dev.parley.store.rollout.Census;
 import dev.parley.store.rollout.PathTrail;
 import java.util.List;
@@ -97,9 +95,6 @@ public record DryRun(ConfigChanges changes, ApiRequest request) {
     }
 
     private ProposedLayers requireValid(OpenRead read, ConfigProposer.Request change, Set<Long> aborted) {
-        if (!ConfigLevel.isSupportedByAllMembers(read.view())) {
-            throw Outcomes.refusal(Replica.Refusal.UPGRADE_UNFINISHED);
-        }
         changes.requireValid(request.caller(), change);
         if (change.refusal(
                                 new WithoutRollouts(read.view(), aborted),

@@ -9,8 +9,6 @@ import dev.parley.store.command.Command;
 import dev.parley.store.command.ConfigCommand;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.rollout.Census;
-import dev.parley.store.view.ApplicationSchemas;
-import dev.parley.store.view.ClusterState;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -63,11 +61,7 @@ final class ReleaseCheck {
         if (claim.passesProtections()) {
             return new ConfigCommand.ProposeRollback(release, change.restores().getAsLong());
         }
-        // In a new cluster, a schema waits for the format level, because it would be an ordinary value before.
-        return ClusterState.formatLevel(read.view()) >= release.sinceLevel()
-                        || !ApplicationSchemas.redefinedBy(change.changes()).isEmpty()
-                ? release
-                : change.command();
+        return release;
     }
 
     /** The changes that last passed the check. */

@@ -11,13 +11,11 @@ import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
-import dev.parley.store.command.EntryCodec;
 import dev.parley.store.config.EmptiedLayers;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
-import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.ConfigEntry;
 import dev.parley.store.view.IncidentRights;
 import java.util.List;
@@ -37,9 +35,7 @@ record RollbackClaim(boolean isVerified, boolean passesProtections, Optional<Str
 
     /** @throws Problem if the claim is false */
     static RollbackClaim verify(Caller caller, OpenRead read, ConfigProposer.Request change) {
-        if (change.restores().isEmpty()
-                || change.plan().isPresent()
-                || ClusterState.formatLevel(read.view()) < EntryCodec.LEVEL_OF_PLANS) {
+        if (change.restores().isEmpty() || change.plan().isPresent()) {
             return ORDINARY;
         }
         return ConfigReads.at(read, FIELD, change.restores().getAsLong(), past -> {

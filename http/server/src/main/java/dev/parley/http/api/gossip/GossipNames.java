@@ -8,9 +8,7 @@ import dev.parley.http.message.Answer;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.ResourceNames;
-import dev.parley.store.command.EntryCodec;
 import dev.parley.store.data.Claimant;
-import dev.parley.store.replica.LevelWait;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.LimitCheck;
@@ -21,17 +19,6 @@ import java.util.List;
 /** What channels and chat rooms have in common: their number is limited, and deleting one frees its name. */
 public final class GossipNames {
     private GossipNames() {}
-
-    /** Whether this node knows that the cluster has reached a format level. */
-    public static boolean hasLevel(Replica replica, int level) {
-        return replica.view()
-                .map(view -> {
-                    try (view) {
-                        return ClusterState.formatLevel(view) >= level;
-                    }
-                })
-                .orElse(false);
-    }
 
     static Claimant claimant(Replica replica, Caller caller) {
         if (caller.user().isEmpty()) {
@@ -51,9 +38,8 @@ public final class GossipNames {
         ApiRequest request = ApiRequest.of(ctx);
         String name = ResourceNames.ofPath(ctx.pathParam("id"));
         Duration timeout = request.params(List.of("timeout")).timeout();
-        Duration left = LevelWait.await(request.replica(), EntryCodec.LEVEL_OF_RESERVES, timeout, Outcomes::refusal);
         Claimant claimant = claimant(request.replica(), request.caller());
-        return switch (deletions.delete(name, claimant, left)) {
+        return switch (deletions.delete(name, claimant, timeout)) {
             case DELETED -> Answer.of(204);
             case TOO_MANY -> throw Outcomes.limitReached(deletions.shortage(claimant));
             case UNANSWERED ->

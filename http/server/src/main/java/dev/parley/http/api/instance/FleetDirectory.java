@@ -98,7 +98,7 @@ public final class FleetDirectory {
                 silences.remove(member.node());
                 addAll(roster.get(), byApplication, missing);
             }
-            isComplete &= roster.map(Roster::namesAllMissing).orElseGet(() -> isGivenUp(member.node()));
+            isComplete &= roster.isPresent() || isGivenUp(member.node());
         }
         return new LiveInstances(byApplication, isComplete, missing);
     }
@@ -120,10 +120,7 @@ public final class FleetDirectory {
         Map<String, List<Sighting>> byApplication = new HashMap<>();
         List<MissingInstances> missing = new ArrayList<>();
         rosters.forEach(roster -> addAll(roster, byApplication, missing));
-        return new LiveInstances(
-                byApplication,
-                rosters.size() == responses.size() && rosters.stream().allMatch(Roster::namesAllMissing),
-                missing);
+        return new LiveInstances(byApplication, rosters.size() == responses.size(), missing);
     }
 
     private static void addAll(

@@ -10,14 +10,12 @@ import dev.parley.http.fleet.InstancePoll;
 import dev.parley.http.fleet.ProgramScope;
 import dev.parley.http.fleet.RolloutExposure;
 import dev.parley.http.fleet.Sighting;
-import dev.parley.http.fleet.TargetParts;
 import dev.parley.http.fleet.VersionTag;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Conditions;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
-import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.RolloutCommand;
 import dev.parley.store.command.Submission;
@@ -28,7 +26,6 @@ import dev.parley.store.rollout.ClientMap;
 import dev.parley.store.rollout.InstanceReport;
 import dev.parley.store.rollout.PathTrail;
 import dev.parley.store.rollout.TrialStatus;
-import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Rollouts;
 import java.time.Duration;
 import java.util.List;
@@ -84,10 +81,6 @@ public final class InstanceRead {
         this.mustEnd = poll != null && poll.verdict() == InstancePoll.Verdict.LEAVING;
     }
 
-    private static boolean knowsTargets(OpenRead read) {
-        return ClusterState.formatLevel(read.view()) >= EntryCodec.LEVEL_OF_TARGETS;
-    }
-
     /**
      * Records the news in the request, if it has any.
      *
@@ -114,9 +107,6 @@ public final class InstanceRead {
         List<RolloutCommand.NoteStart> starts;
         // The read is linearizable, or a node that is cut off would swallow the reports that the others wait for.
         try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), timeout).open(request.replica())) {
-            if (!knowsTargets(read)) {
-                return;
-            }
             authorize.accept(read);
             starts = poll.starts(read.view(), instance);
             report = poll.withReason(maskedReason(poll, read))
@@ -188,16 +178,12 @@ public final class InstanceRead {
     /** What the instance gets at one revision. */
     public final class Delivery {
         private final OpenRead read;
-        private final boolean knowsTargets;
         private final RolloutExposure exposure;
         private final Set<Long> withheld;
-        private final @Nullable InstancePoll answered;
         private final Optional<VersionTag> snapshot;
 
         private Delivery(OpenRead read) {
             this.read = read;
-            this.knowsTargets = knowsTargets(read);
-            this.answered = knowsTargets ? poll : null;
             this.snapshot = poll == null ? PollHeaders.snapshot(request) : Optional.empty();
             this.exposure = node.exposure(read, instance);
             this.withheld = Set.copyOf(withheld());
@@ -225,13 +211,11 @@ public final class InstanceRead {
                         .filter(id -> !snapshot.get().rollouts().contains(id))
                         .toList();
             }
-            if (answered != null) {
+            if (poll != null) {
                 return exposure.withheld();
             }
             // A session of version 1.0 reverts a rejected value itself, but a program that reads under its name cannot.
-            return instance.session().isEmpty() && knowsTargets
-                    ? exposure.ids(RolloutExposure.Trial::isRejected)
-                    : List.of();
+            return instance.session().isEmpty() ? exposure.ids(RolloutExposure.Trial::isRejected) : List.of();
         }
 
         /**
@@ -241,10 +225,9 @@ public final class InstanceRead {
          * @param body is called unless the client already has these values
          */
         public Answer respond(String digest, List<Integer> layerHashes, Supplier<Answer> body) {
-            Answer answer = answered == null
-                    ? respondWithRollouts(digest, body)
-                    : respondToPoll(answered, digest, layerHashes, body);
-            boolean isLeaving = answered != null && answered.verdict() == InstancePoll.Verdict.LEAVING;
+            Answer answer =
+                    poll == null ? respondWithRollouts(digest, body) : respondToPoll(poll, digest, layerHashes, body);
+            boolean isLeaving = poll != null && poll.verdict() == InstancePoll.Verdict.LEAVING;
             if (snapshot.isEmpty() && !isLeaving) {
                 recordDelivery();
             }
@@ -273,27 +256,30 @@ public final class InstanceRead {
             }
             boolean hasSession = !instance.session().isEmpty();
             List<Long> rollouts = exposure.ids(trial -> trial.reach() != ProgramScope.Reach.NONE);
-            String tag = hasSession ? SessionRead.tag(read, digest, rollouts) : digest;
+            String tag = hasSession ? SessionRead.tag(digest, rollouts) : digest;
             Answer answer = Conditions.isKnown(request, tag) ? Answer.of(304) : body.get();
             if (hasSession) {
-                SessionRead.addHeader(read, answer, rollouts);
+                SessionRead.addHeader(answer, rollouts);
             }
             return answer.header("ETag", '"' + tag + '"');
         }
 
         private void recordDelivery() {
             Map<RolloutExposure.Trial, TrialStatus> notes =
-                    exposure.notes(instance, answered == null ? TrialStatus.OFFERED : TrialStatus.TRYING);
+                    exposure.notes(instance, poll == null ? TrialStatus.OFFERED : TrialStatus.TRYING);
             // The poll of an instance that has just stopped may still be waiting, and nobody would report for it.
             if (notes.isEmpty() || (!instance.session().isEmpty() && request.isClientGone())) {
                 return;
             }
-            String session = SessionRead.isSupported(read) ? instance.session() : "";
-            String target = knowsTargets ? instance.target().name() : "";
-            String uses =
-                    TargetParts.areSupported(read.view()) ? instance.scope().part() : "";
             notes.forEach((trial, status) -> node.readers()
-                    .note(trial.rollout(), instance.client(), session, trial.since(), target, uses, status));
+                    .note(
+                            trial.rollout(),
+                            instance.client(),
+                            instance.session(),
+                            trial.since(),
+                            instance.target().name(),
+                            instance.scope().part(),
+                            status));
         }
     }
 }

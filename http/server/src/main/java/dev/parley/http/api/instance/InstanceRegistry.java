@@ -23,7 +23,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -137,21 +136,13 @@ public final class InstanceRegistry implements WaitingClients {
      *
      * @param truncated whether instances were left out to limit the size
      * @param overflowed whether more instances were between two polls than the node can remember
-     * @param missing whose instances these two concern; a node of version 1.4 or earlier does not say
+     * @param missing whose instances these two concern
      */
     record Roster(
             Map<String, List<Sighting>> byApplication,
             boolean truncated,
             boolean overflowed,
-            List<MissingInstances> missing) {
-        Roster {
-            missing = Objects.requireNonNullElse(missing, List.of());
-        }
-
-        boolean namesAllMissing() {
-            return !missing.isEmpty() || !(truncated || overflowed);
-        }
-    }
+            List<MissingInstances> missing) {}
 
     private final String node;
     private final LongSupplier nanos;

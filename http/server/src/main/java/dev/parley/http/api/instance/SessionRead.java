@@ -4,20 +4,17 @@ import com.google.common.base.Joiner;
 import dev.parley.coordination.config.RolloutReaders;
 import dev.parley.http.api.read.ClientReplica;
 import dev.parley.http.api.read.ConfigClients;
-import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.fleet.TargetParts;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.Request;
 import dev.parley.http.message.ResourceNames;
-import dev.parley.store.command.EntryCodec;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.rollout.ClientMap;
 import dev.parley.store.rollout.ConfigClient;
 import dev.parley.store.rollout.TrialStatus;
-import dev.parley.store.view.ClusterState;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -65,10 +62,6 @@ public final class SessionRead implements ClientMap.Reader {
         return session;
     }
 
-    public static boolean isSupported(OpenRead read) {
-        return ClusterState.formatLevel(read.view()) >= EntryCodec.LEVEL_OF_TRIALS;
-    }
-
     /** Limits what the session vouches for to the prefix that it reads. */
     public void restrictTo(KeyRange prefix) {
         uses = TargetParts.of(prefix.start().utf8());
@@ -84,40 +77,29 @@ public final class SessionRead implements ClientMap.Reader {
     }
 
     /** Extends the digest of the values, so that a long poll also returns when a roll-out finishes and the values stay the same. */
-    public String tag(OpenRead read, String digest) {
-        return tag(read, digest, sinceByRollout.keySet());
+    public String tag(String digest) {
+        return tag(digest, sinceByRollout.keySet());
     }
 
-    public static String tag(OpenRead read, String digest, Collection<Long> rollouts) {
-        return rollouts.isEmpty() || !isSupported(read)
-                ? digest
-                : digest + "-" + Joiner.on('-').join(rollouts);
+    public static String tag(String digest, Collection<Long> rollouts) {
+        return rollouts.isEmpty() ? digest : digest + "-" + Joiner.on('-').join(rollouts);
     }
 
-    public void addHeader(OpenRead read, Answer answer) {
-        addHeader(read, answer, sinceByRollout.keySet());
+    public void addHeader(Answer answer) {
+        addHeader(answer, sinceByRollout.keySet());
     }
 
-    public static void addHeader(OpenRead read, Answer answer, Collection<Long> rollouts) {
-        if (isSupported(read)) {
-            answer.header(
-                    ROLLOUTS_HEADER,
-                    rollouts.isEmpty() ? "none" : Joiner.on(", ").join(rollouts));
-        }
+    public static void addHeader(Answer answer, Collection<Long> rollouts) {
+        answer.header(
+                ROLLOUTS_HEADER, rollouts.isEmpty() ? "none" : Joiner.on(", ").join(rollouts));
     }
 
     /** Records the client as a reader of the collected roll-outs, and prepares for the next evaluation of a long poll. */
-    public void finish(Request request, OpenRead read, RolloutReaders readers) {
+    public void finish(Request request, RolloutReaders readers) {
         // The poll of an instance that has just stopped may still be waiting, and nobody would report for it.
         if (!sinceByRollout.isEmpty() && !request.isClientGone()) {
-            sinceByRollout.forEach((rollout, since) -> readers.note(
-                    rollout,
-                    client,
-                    isSupported(read) ? session : "",
-                    since,
-                    "",
-                    TargetParts.areSupported(read.view()) ? uses : "",
-                    TrialStatus.OFFERED));
+            sinceByRollout.forEach(
+                    (rollout, since) -> readers.note(rollout, client, session, since, "", uses, TrialStatus.OFFERED));
         }
         sinceByRollout.clear();
     }

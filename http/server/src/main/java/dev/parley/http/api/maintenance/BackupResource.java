@@ -19,19 +19,14 @@ import dev.parley.store.access.Verb;
 import dev.parley.store.backup.ArchiveWriter;
 import dev.parley.store.chat.ChatCheckpoint;
 import dev.parley.store.chat.ChatExtent;
-import dev.parley.store.command.EntryCodec;
-import dev.parley.store.config.ConfigLevel;
-import dev.parley.store.data.MapView;
 import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.table.Checkpoint;
 import dev.parley.store.table.MaintenanceLock.Permit;
-import dev.parley.store.view.ClusterState;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,18 +41,15 @@ public final class BackupResource implements Resource {
 
     private final Checkpoints checkpoints;
     private final Chat chat;
-    private final OptionalInt formatLevelMax;
     private final Environment ambient;
     private final BackupLogResource log;
     private final DownloadSlots slots = new DownloadSlots(1);
 
-    public BackupResource(
-            String cluster, Checkpoints checkpoints, Chat chat, OptionalInt formatLevelMax, Environment ambient) {
+    public BackupResource(String cluster, Checkpoints checkpoints, Chat chat, Environment ambient) {
         this.cluster = cluster;
 
         this.checkpoints = checkpoints;
         this.chat = chat;
-        this.formatLevelMax = formatLevelMax;
         this.ambient = ambient;
         this.log = new BackupLogResource(ambient);
     }
@@ -116,10 +108,8 @@ public final class BackupResource implements Resource {
     private Answer backup(ApiRequest request, ReadLevel level, Duration timeout, Permit turn, DownloadSlots.Slot slot) {
         Answer answer;
         Position least;
-        boolean takesChat;
         try (OpenRead read = level.open(request.replica())) {
             least = read.view().position();
-            takesChat = allowsChat(read.view());
             answer = read.markLevel(Answer.of(200));
         }
         Checkpoint checkpoint = checkpoints
@@ -129,8 +119,8 @@ public final class BackupResource implements Resource {
                         "The backup timed out while the node was flushing its state to disk. Try again"
                                 + " with a longer timeout."));
         try {
-            ChatCheckpoint rooms = takesChat ? chat.checkpoint(timeout) : ChatCheckpoint.NONE;
-            if (takesChat && rooms.extent() != ChatExtent.COMPLETE) {
+            ChatCheckpoint rooms = chat.checkpoint(timeout);
+            if (rooms.extent() != ChatExtent.COMPLETE) {
                 LOG.atWarn()
                         .addKeyValue("chat", rooms.extent().text())
                         .log("this backup may lack chat messages; back up another node");
@@ -143,13 +133,6 @@ public final class BackupResource implements Resource {
             checkpoint.close();
             throw failure;
         }
-    }
-
-    /** A new cluster accepts chat before its nodes have announced their format levels, and before its leader has raised the level. */
-    private boolean allowsChat(MapView view) {
-        int level = EntryCodec.LEVEL_OF_LASTING_CHAT;
-        return ClusterState.formatLevel(view) >= level
-                || (formatLevelMax.orElse(level) >= level && ConfigLevel.isSupportedByAllMembers(view, level));
     }
 
     private final class Copy implements Answer.Stream {

@@ -6,12 +6,10 @@ import dev.parley.http.appconfig.StoredLayers;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
-import dev.parley.store.command.EntryCodec;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Limits;
-import dev.parley.store.view.ClusterState;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -28,9 +26,6 @@ public final class OwnLayers {
 
     /** @param layers the prefixes of all layers that an instance reads */
     public static List<String> among(Caller reporter, OpenRead read, List<String> layers) {
-        if (!areRecorded(read)) {
-            return List.of();
-        }
         List<String> own = own(reporter, layers);
         // Reading an empty layer needs no permission, so the members of a team may have none for it.
         List<String> filled =
@@ -44,7 +39,7 @@ public final class OwnLayers {
      * @param reported the paths that the report is about
      */
     public static List<String> presumed(Caller reporter, OpenRead read, Stream<KeyRange> reported) {
-        if (!areRecorded(read) || reported.noneMatch(SHARED::overlaps)) {
+        if (reported.noneMatch(SHARED::overlaps)) {
             return List.of();
         }
         if (mayRead(reporter, EVERYTHING)) {
@@ -60,10 +55,6 @@ public final class OwnLayers {
 
     public static boolean mayRead(Caller caller, List<String> layers) {
         return layers.stream().allMatch(layer -> caller.may(Need.of(Verb.READ, AccessKind.CONFIG, range(layer))));
-    }
-
-    private static boolean areRecorded(OpenRead read) {
-        return ClusterState.formatLevel(read.view()) >= EntryCodec.LEVEL_OF_SHARES;
     }
 
     private static List<String> own(Caller reporter, List<String> layers) {

@@ -21,18 +21,15 @@ import dev.parley.http.message.Problem;
 import dev.parley.store.access.Verb;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.ConfigCommand.ProposeChecked;
-import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ReviewCommand;
 import dev.parley.store.command.ReviewedChange;
 import dev.parley.store.command.SchemaEdit;
 import dev.parley.store.command.Submission;
 import dev.parley.store.config.ChangeFootprint;
-import dev.parley.store.config.ConfigLevel;
 import dev.parley.store.config.ReviewCheck;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
-import dev.parley.store.replica.Replica;
 import dev.parley.store.rollout.Census;
 import dev.parley.store.rollout.RolloutPlan;
 import dev.parley.store.view.ClusterState;
@@ -118,12 +115,6 @@ final class ReviewSubmissions {
 
     private Command openingCommand(ReviewedChange change) {
         try (OpenRead read = readNewest()) {
-            if (!ConfigLevel.isSupportedByAllMembers(read.view(), EntryCodec.LEVEL_OF_PLANS)) {
-                return change.entries()
-                        .filter(entries -> change.schemas().isEmpty())
-                        .map(ReviewCommand.OpenReview::new)
-                        .orElseThrow(() -> Outcomes.refusal(Replica.Refusal.UPGRADE_UNFINISHED));
-            }
             // A repeated request gets its first answer, even if values violate its schemas by now.
             if (!headers.isAnswered(request.caller(), read.view())) {
                 requireSatisfied(read, change);

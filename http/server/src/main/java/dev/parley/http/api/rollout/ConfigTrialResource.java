@@ -18,7 +18,6 @@ import dev.parley.http.api.route.Route;
 import dev.parley.http.api.route.RouteRights;
 import dev.parley.http.api.secret.ReasonMask;
 import dev.parley.http.audit.AuditClass;
-import dev.parley.http.fleet.TargetParts;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonWriter;
@@ -78,7 +77,7 @@ public final class ConfigTrialResource implements Resource {
         Optional<ConfigClient> client = ConfigClients.client(request, params);
         try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
             JsonWriter json = new JsonWriter(64).object().name("rollouts").array();
-            if (client.isPresent() && SessionRead.isSupported(read)) {
+            if (client.isPresent()) {
                 Rollouts.passages(read.view(), range, read.revision()).stream()
                         .filter(passage -> passage.since(read.view(), client.get(), read.revision())
                                 .isPresent())
@@ -149,11 +148,6 @@ public final class ConfigTrialResource implements Resource {
     }
 
     private ReportTrial command(ApiRequest request, OpenRead read, Rollout rollout, Report report) {
-        if (!SessionRead.isSupported(read)) {
-            throw read.mark(Problem.of(
-                    ProblemType.NOT_IN_TRIAL,
-                    "Instances cannot report on a roll-out until all nodes have been upgraded."));
-        }
         String name = report.client().name();
         long since = rollout.passage()
                 .since(read.view(), report.client(), read.revision())
@@ -178,9 +172,7 @@ public final class ConfigTrialResource implements Resource {
                 report.status(),
                 mask.apply(report.reason(), request.caller(), read, ReasonMask.withOwn(layers, own), List.of(since)),
                 ClusterClock.ageMillis(read.view()),
-                report.status() == TrialStatus.LEFT
-                        && PollHeaders.endsOrderly(request)
-                        && TargetParts.areSupported(read.view()),
+                report.status() == TrialStatus.LEFT && PollHeaders.endsOrderly(request),
                 own);
     }
 

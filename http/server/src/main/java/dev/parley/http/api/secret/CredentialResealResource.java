@@ -78,7 +78,7 @@ public record CredentialResealResource(CredentialSealer sealer) implements Resou
         Hooks.Hook hook = Hooks.find(read.view(), id, read.revision())
                 .orElseThrow(() -> read.mark(
                         Outcomes.problem(new Outcome.HookUnknown(id), read.revision(), Outcomes.Asked.NOTHING)));
-        return resealed(read, StoredCredential.of(hook))
+        return resealed(StoredCredential.of(hook))
                 .map(resealed -> new HookCommand.PutHookWithOptions(
                         id,
                         hook.event(),
@@ -94,18 +94,15 @@ public record CredentialResealResource(CredentialSealer sealer) implements Resou
         Access.Issuer issuer = Access.issuer(read.view(), name, read.revision())
                 .orElseThrow(() -> read.mark(AccessAnswers.unknown("issuer", name)));
         Bytes fixedKeys = issuer.fetchesKeys() ? Bytes.EMPTY : issuer.keys();
-        return resealed(read, StoredCredential.of(issuer))
+        return resealed(StoredCredential.of(issuer))
                 .map(resealed -> new IssuerCommand.PutIssuer(
                         name, issuer.settings().withClientSecret(resealed), false, fixedKeys))
                 .map(put -> ifUnchanged(issuer.revision(), put));
     }
 
-    private Optional<String> resealed(OpenRead read, StoredCredential credential) {
+    private Optional<String> resealed(StoredCredential credential) {
         if (credential.stored().isEmpty() || credential.isCurrent(sealer.keys())) {
             return Optional.empty();
-        }
-        if (!CredentialSealer.isSupported(read.view())) {
-            throw Outcomes.refusal(Replica.Refusal.UPGRADE_UNFINISHED);
         }
         try {
             return Optional.of(credential.seal(sealer.keys(), sealer.nonces()));

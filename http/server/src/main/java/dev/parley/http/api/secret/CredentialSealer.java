@@ -3,15 +3,8 @@ package dev.parley.http.api.secret;
 import dev.parley.coordination.hook.HookUrls;
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.coordination.secret.StoredCredential;
-import dev.parley.http.api.read.OpenRead;
-import dev.parley.http.api.read.ReadLevel;
-import dev.parley.http.api.route.ApiRequest;
-import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.HookCommand;
 import dev.parley.store.command.IssuerCommand;
-import dev.parley.store.storage.StateView;
-import dev.parley.store.view.ClusterState;
-import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
@@ -20,14 +13,9 @@ import java.util.random.RandomGenerator;
  * @param nonces cryptographically strong
  */
 public record CredentialSealer(SealingKeys keys, RandomGenerator nonces) {
-    /** Older nodes would take a sealed text for the password itself. */
-    static boolean isSupported(StateView view) {
-        return ClusterState.formatLevel(view) >= EntryCodec.LEVEL_OF_INTEGRATIONS;
-    }
-
-    /** Returns the command as it is if this node has no key, or the cluster's upgrade is unfinished. */
-    public HookCommand.Save sealIfPossible(HookCommand.Save put, ApiRequest request) {
-        if (!canSeal(request)) {
+    /** Returns the command as it is if this node has no key. */
+    public HookCommand.Save sealIfPossible(HookCommand.Save put) {
+        if (keys.ids().isEmpty()) {
             return put;
         }
         String sealed = StoredCredential.ofHook(put.id(), put.url()).seal(keys, nonces);
@@ -40,23 +28,13 @@ public record CredentialSealer(SealingKeys keys, RandomGenerator nonces) {
                 put.options().withSealedUrl(sealed));
     }
 
-    /** Returns the command as it is if it has no secret, this node has no key, or the cluster's upgrade is unfinished. */
-    public IssuerCommand.PutIssuer sealIfPossible(IssuerCommand.PutIssuer put, ApiRequest request) {
+    /** Returns the command as it is if it has no secret, or this node has no key. */
+    public IssuerCommand.PutIssuer sealIfPossible(IssuerCommand.PutIssuer put) {
         String secret = put.settings().clientSecret();
-        if (secret.isEmpty() || !canSeal(request)) {
+        if (secret.isEmpty() || keys.ids().isEmpty()) {
             return put;
         }
         String sealed = StoredCredential.ofIssuer(put.issuer(), secret).seal(keys, nonces);
         return new IssuerCommand.PutIssuer(put.issuer(), put.settings().withClientSecret(sealed), false, put.keys());
-    }
-
-    private boolean canSeal(ApiRequest request) {
-        if (keys.ids().isEmpty()) {
-            return false;
-        }
-        // A node that lags could see an older level, and would then store the plain text.
-        try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), request.onlyTimeout()).open(request.replica())) {
-            return isSupported(read.view());
-        }
     }
 }

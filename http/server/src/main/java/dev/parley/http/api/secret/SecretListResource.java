@@ -114,7 +114,7 @@ public final class SecretListResource implements Resource {
 
     /** Also counts those that the caller may not see but that need another key, so that nobody removes that key too early. */
     private void writeCredentials(JsonWriter json, StateView view, Caller caller) {
-        boolean canSeal = !keys.ids().isEmpty() && CredentialSealer.isSupported(view);
+        boolean canSeal = !keys.ids().isEmpty();
         int hidden = 0;
         json.name("credentials").array();
         for (StoredCredential credential : StoredCredential.all(view)) {

@@ -245,7 +245,7 @@ final class AuditTrailTest {
     }
 
     @Test
-    void aCommentIsKeptEvenWithoutAccessControlAndBeforeTheUpgrade() {
+    void aCommentIsKeptEvenWithoutAccessControl() {
         try (AuditWriter audit = writer(Optional.empty(), WhenFull.DROP);
                 TestServer server = TestServer.start(audit)) {
             assertEquals(

@@ -61,23 +61,6 @@ final class CredentialSealingTest {
     }
 
     @Test
-    void nothingIsSealedAndNoFormatIsAcceptedUntilTheUpgradeIsFinished() {
-        try (SingleNode node = SingleNode.start();
-                TestServer server = TestServer.start(node.replica(), keys(1))) {
-            assertEquals(201, server.put("/v1/hooks/chat", HOOK).status());
-            assertEquals(URL, stored(node).getFirst().stored());
-            assertEquals(503, server.post("/v1/hooks/chat:reseal", "").status());
-            assertEquals(
-                    503,
-                    server.put("/v1/hooks/chat", HOOK.replace("{", "{\"format\":\"teams\","))
-                            .status());
-            node.useNewestFormat();
-            save(server);
-            assertSealedWith(keys(1), node);
-        }
-    }
-
-    @Test
     void plainTextsAreSealedLaterAndFollowARotationOfTheKey() {
         try (SingleNode node = SingleNode.start();
                 TestServer keyless = TestServer.start(node.replica(), SealingKeys.NONE);

@@ -25,6 +25,7 @@ final class ReplayingNodeTest {
                     hasState.compareAndSet(false, method.getName().equals("read"));
                     return switch (method.getName()) {
                         case "status" -> CATCHING_UP;
+                        case "isCaughtUp" -> false;
                         case "view" -> hasState.get() ? past.view() : Optional.empty();
                         case "awaitFirstChange" -> null;
                         default -> method.invoke(past, arguments);

@@ -7,17 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.parley.http.server.HttpReply;
-import dev.parley.http.server.TestServer;
-import dev.parley.store.command.EntryCodec;
-import dev.parley.store.command.MemberCommand;
-import dev.parley.store.command.Submission;
 import dev.parley.store.data.Limits;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -327,27 +321,6 @@ final class ReviewEffectTest {
         ok(lea, "GET " + POOL_SCHEMA);
         ok(root, "POST /v1/config-rollouts/" + rollout + ":" + end);
         assertEquals(status, send(lea, "GET " + POOL_SCHEMA).status());
-    }
-
-    @Test
-    void duringAnUpgradeAReviewKeepsTheOldRulesAndHasNoSchemas() {
-        TestServer upgrading = TestServer.start();
-        var older = new MemberCommand.RegisterMember("n2", new UUID(2, 2), "http://n2", EntryCodec.LEVEL_OF_PLANS - 1);
-        upgrading.node().replica().submit(Submission.of(older), Duration.ofSeconds(10));
-        upgrading.node().replica().seekLeadership(true);
-        try (var mixed = new EnforcedServer(upgrading)) {
-            String id = mixed.done((REVIEWS + "{" + setting("a/prod/x") + "}").replace('\'', '"'))
-                    .path("id")
-                    .asText();
-            mixed.done("PUT /v1/config/a/prod/y?quorum=1 1");
-            assertEquals(
-                    "outdated",
-                    mixed.done("GET /v1/config-reviews/" + id).path("state").asText());
-            assertEquals(
-                    503,
-                    mixed.send((REVIEWS + "{" + TEXT_POOL + "}").replace('\'', '"'), mixed.root())
-                            .status());
-        }
     }
 
     @Test

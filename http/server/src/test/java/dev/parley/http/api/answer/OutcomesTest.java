@@ -10,6 +10,7 @@ import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Outcome;
+import dev.parley.store.command.ReservationCommand;
 import dev.parley.store.command.Submission;
 import dev.parley.store.config.CommitGuard;
 import dev.parley.store.data.Key;
@@ -150,6 +151,9 @@ class OutcomesTest {
                 new ArrayDeque<>(List.of(CommitGuard.overtakenSchema(Key.of("a")), new Outcome.SchemaStored(6, true)));
         Map<String, Outcome> remembered = new HashMap<>();
         Function<Submission, Result> results = submission -> {
+            if (submission.command() instanceof ReservationCommand) {
+                return new Result.Decided(new Outcome.Acknowledged(), 5);
+            }
             String key = submission.idempotency().orElseThrow().key();
             Outcome outcome =
                     remembered.containsKey(key) ? new Outcome.Replayed(5, remembered.get(key)) : outcomes.pop();

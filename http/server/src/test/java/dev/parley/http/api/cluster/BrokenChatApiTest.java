@@ -17,22 +17,17 @@ final class BrokenChatApiTest implements ClusterKnowledge {
 
     private volatile boolean isFailing;
 
+    /** The writer asks this once a second, so the exception stands for a failed write. */
     @Override
     public boolean knowsMembers() {
+        if (isFailing && Thread.currentThread().getName().equals("chat-history")) {
+            throw new UncheckedIOException(new IOException("Input/output error"));
+        }
         return true;
     }
 
     @Override
     public boolean hasJoined() {
-        return true;
-    }
-
-    /** The writer asks this once a second, so the exception stands for a failed write. */
-    @Override
-    public boolean hasLastingFormats() {
-        if (isFailing && Thread.currentThread().getName().equals("chat-history")) {
-            throw new UncheckedIOException(new IOException("Input/output error"));
-        }
         return true;
     }
 

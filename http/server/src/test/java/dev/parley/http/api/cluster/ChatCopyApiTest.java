@@ -26,11 +26,6 @@ final class ChatCopyApiTest implements ClusterKnowledge {
         return true;
     }
 
-    @Override
-    public boolean hasLastingFormats() {
-        return true;
-    }
-
     @Test
     void readinessHealthAndAReplacementWaitForTheCopy() {
         try (var server = TestServer.start(TestServer.gossiped("n1", this))) {

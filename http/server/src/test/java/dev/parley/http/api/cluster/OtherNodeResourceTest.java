@@ -46,15 +46,11 @@ final class OtherNodeResourceTest {
         other.createContext("/", exchange -> {
             boolean secret = exchange.getRequestHeaders().containsKey(InternalAnswers.SECRET_HEADER);
             asked.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + (secret ? "" : " without secret"));
-            // Like a node of version 1.0, this one does not know the parameter.
-            boolean refuses = asked.getLast().contains("fold");
-            byte[] body = (refuses
-                            ? "{\"type\":\"urn:parley:problem:unknown-parameter\"}"
-                            : ANSWERS.getOrDefault(exchange.getRequestURI().getPath(), "{}"))
+            byte[] body = ANSWERS.getOrDefault(exchange.getRequestURI().getPath(), "{}")
                     .getBytes(UTF_8);
             exchange.getResponseHeaders().add("Content-Type", "application/json");
             int status = exchange.getRequestMethod().equals("GET") ? 200 : 202;
-            exchange.sendResponseHeaders(refuses ? 400 : status, body.length);
+            exchange.sendResponseHeaders(status, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
         });
@@ -76,10 +72,6 @@ final class OtherNodeResourceTest {
             assertEquals(
                     200, server.get("/v1/members/n2/audit?text=a|b%20c&refused").status());
             assertEquals("GET /v1/audit?text=a%7Cb%20c&refused", asked.getLast());
-            HttpReply older = server.get("/v1/members/n2/audit?user=ann&fold=true&limit=5");
-            assertEquals(
-                    "Set the value a", older.json().at("/entries/0/sentence").asText());
-            assertEquals("GET /v1/audit?user=ann&limit=5", asked.getLast());
 
             HttpReply ofAProxy = server.get("/v1/members/n2/health");
             assertEquals("not-ready", ofAProxy.problem());

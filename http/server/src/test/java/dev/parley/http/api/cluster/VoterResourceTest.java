@@ -8,7 +8,6 @@ import dev.parley.http.server.TestServer;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.MemberCommand;
 import dev.parley.store.command.Submission;
-import dev.parley.store.view.ClusterState;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -50,8 +49,6 @@ final class VoterResourceTest {
     @Test
     void aPromotionWaitsForANodeThatIsAboutToRegister() {
         try (TestServer server = TestServer.start(facts)) {
-            server.node().replica().seekLeadership(true);
-            Awaitility.await().until(() -> formatLevel(server) >= Voters.FORMAT_LEVEL_MIN);
             var promotion = CompletableFuture.supplyAsync(
                     () -> server.post("/v1/members/n2:promote?timeout=30s", ""), Thread::startVirtualThread);
             Awaitility.await().until(() -> facts.polls.get() > 2 || promotion.isDone());
@@ -77,23 +74,6 @@ final class VoterResourceTest {
         try (TestServer server = TestServer.start(facts)) {
             assertEquals(
                     "no-such-member", server.post("/v1/members/n2:promote", "").problem());
-        }
-    }
-
-    @Test
-    void noVoterChangesBeforeAllMembersAreUpgraded() {
-        try (TestServer server = TestServer.start(facts)) {
-            var older =
-                    new MemberCommand.RegisterMember("n2", new UUID(2, 2), "http://n2", Voters.FORMAT_LEVEL_MIN - 1);
-            server.node().replica().submit(Submission.of(older), Duration.ofMinutes(1));
-
-            assertEquals("not-ready", server.post("/v1/members/n2:promote", "").problem());
-        }
-    }
-
-    private static int formatLevel(TestServer server) {
-        try (var view = server.node().replica().view().orElseThrow()) {
-            return ClusterState.formatLevel(view);
         }
     }
 }

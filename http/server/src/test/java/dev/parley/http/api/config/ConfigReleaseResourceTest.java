@@ -1,20 +1,15 @@
 package dev.parley.http.api.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.command.ConfigCommand;
-import dev.parley.store.command.MemberCommand;
-import dev.parley.store.command.Submission;
 import dev.parley.store.data.Key;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -252,39 +247,6 @@ class ConfigReleaseResourceTest {
             page.get("items").forEach(items::add);
         }
         return items;
-    }
-
-    @Test
-    void duringAnUpgradeTheAdditionsAreRefusedAndCompactedHistoryIsGone() {
-        try (TestServer mixed = TestServer.start()) {
-            var older = new MemberCommand.RegisterMember("n2", new UUID(2, 2), "http://n2", 6);
-            mixed.node().replica().submit(Submission.of(older), Duration.ofSeconds(30));
-            for (String request : List.of(
-                    RELEASES + "?dry_run=true " + body("a", "1", ""),
-                    RELEASES + " " + body("a", "1", unchanged("", 0)),
-                    RELEASES + " " + many("a/", 1_001, "1", ""))) {
-                String[] parts = request.replace('\'', '"').split(" ");
-                HttpReply refused = mixed.post(parts[0], parts[1]);
-                assertEquals(503, refused.status(), refused::toString);
-                assertTrue(refused.body().contains("upgraded"), refused::toString);
-            }
-
-            mixed.put("/v1/config/a?quorum=1", "1");
-            mixed.put("/v1/config/a?quorum=1", "2");
-            mixed.post("/v1/compact", "{\"revision\":4}");
-            assertEquals(410, mixed.get("/v1/config/a?revision=2").status());
-            assertEquals(410, mixed.get("/v1/config-history?path=a&before=3").status());
-            assertEquals(
-                    410,
-                    mixed.post("/v1/config-rollbacks", "{\"path\":\"a\",\"revision\":2}")
-                            .status());
-            assertEquals(
-                    4,
-                    mixed.get("/v1/config-history?path=a")
-                            .json()
-                            .get("complete_since")
-                            .asInt());
-        }
     }
 
     @ParameterizedTest

@@ -422,14 +422,14 @@ class ConfigResourceTest {
     }
 
     @Test
-    void theHistoryEndsAtTheCompactionRevision() {
+    void theHistoryGoesOnBelowTheCompactionRevision() {
         put("h", "1");
         put("h", "2");
         long last = put("h", "3");
         server.post("/v1/compact", "{\"revision\":" + last + "}");
-        JsonNode page = server.get("/v1/config-history?path=h&limit=1").json();
+        JsonNode page = server.get("/v1/config-history?path=h").json();
         assertEquals(last, page.at("/items/0/revision").asLong());
-        assertFalse(page.get("more").asBoolean(), page::toString);
+        assertEquals(List.of("3", "2", "1"), page.findValuesAsText("value"));
     }
 
     @Test

@@ -275,11 +275,6 @@ class ChatSocketTest {
         public boolean hasJoined() {
             return false;
         }
-
-        @Override
-        public boolean hasLastingFormats() {
-            return true;
-        }
     }
 
     @Test

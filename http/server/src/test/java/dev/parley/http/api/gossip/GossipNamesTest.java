@@ -6,16 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.parley.http.api.access.RightsMatrix;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
-import dev.parley.store.command.EntryCodec;
-import dev.parley.store.command.MemberCommand;
-import dev.parley.store.command.Submission;
-import java.time.Duration;
 import java.util.List;
-import java.util.UUID;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,23 +19,6 @@ final class GossipNamesTest {
     @AfterEach
     void stop() {
         server.close();
-    }
-
-    @Test
-    void nothingIsDeletedBeforeAllMembersAreUpgraded() {
-        var older =
-                new MemberCommand.RegisterMember("n2", new UUID(2, 2), "http://n2", EntryCodec.LEVEL_OF_RESERVES - 1);
-        server.node().replica().submit(Submission.of(older), Duration.ofMinutes(1));
-
-        assertEquals("not-ready", server.delete("/v1/channels/a").problem());
-        assertEquals("not-ready", server.delete("/v1/chat/rooms/a").problem());
-    }
-
-    /** The test's node does not lead, so the wait ends with the timeout. */
-    @Test
-    void aDeletionInANewClusterWaitsForTheFormatLevel() {
-        assertEquals("timed-out", server.delete("/v1/channels/a?timeout=50ms").problem());
-        assertEquals("timed-out", server.delete("/v1/chat/rooms/a?timeout=50ms").problem());
     }
 
     @ParameterizedTest

@@ -114,24 +114,13 @@ final class InstanceRegistryTest {
     }
 
     @Test
-    void aLossThatAnOlderNodeReportsMayConcernAnybody() throws IOException {
-        String older = """
-                {"byApplication":{"orders":[{"name":"web-1","labels":[],"profiles":["prod"],"node":"n2","absentMillis":0,
-                  "details":{"session":true,"path":"","prefix":false,"report":{"standing":"REJECTED","reason":"no","revision":1}}}]},
-                 "truncated":false,"overflowed":true}""";
-
-        InstanceRegistry.Roster roster = FleetDirectory.JSON.readValue(older, InstanceRegistry.Roster.class);
-
-        assertFalse(roster.namesAllMissing());
-        assertEquals(
-                List.of(),
-                roster.byApplication().get("orders").getFirst().known().report().ownLayers());
-        var newer = new InstanceRegistry.Roster(
+    void aRosterSurvivesItsJsonForm() throws IOException {
+        var roster = new InstanceRegistry.Roster(
                 Map.of(), false, true, List.of(new MissingInstances("orders", List.of("orders/"))));
         assertEquals(
-                newer,
+                roster,
                 FleetDirectory.JSON.readValue(
-                        FleetDirectory.JSON.writeValueAsBytes(newer), InstanceRegistry.Roster.class));
+                        FleetDirectory.JSON.writeValueAsBytes(roster), InstanceRegistry.Roster.class));
     }
 
     @Test

@@ -112,9 +112,8 @@ final class BackupResourceTest {
         assertEquals(700, contents.tables().position().revision());
     }
 
-    /** This node does not lead, so nobody raises the level. */
     @Test
-    void aNewClusterBacksUpItsChatBeforeItsFormatLevelIsRaised() {
+    void aBackupSaysThatItHasTheWholeChat() {
         assertEquals(Optional.of("complete"), server.get("/v1/backup").header("Parley-Chat"));
     }
 

@@ -17,18 +17,14 @@ import dev.parley.http.cli.shared.terminal.StreamKind;
 import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.Tier;
-import dev.parley.store.command.MemberCommand;
-import dev.parley.store.command.Submission;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -446,18 +442,6 @@ final class ConfigFilesCommandTest {
 
         assertEquals((before + 2) + "\n", succeeds("apply", write(".env", variables(1_354)), "--to", "chart"));
         assertEquals("\"v\"", server.get("/v1/config/chart/K1353").body());
-    }
-
-    @Test
-    void duringAnUpgradeApplySaysSo() throws IOException {
-        try (TestServer upgrading = TestServer.start()) {
-            var former = new MemberCommand.RegisterMember("n2", new UUID(2, 2), "http://n2", 6);
-            upgrading.node().replica().submit(Submission.of(former), Duration.ofSeconds(10));
-
-            Result result = config(upgrading, new ByteArrayOutputStream(), "apply", write("a.yml", "k: 1"));
-
-            assertTrue(result.exitCode() == ExitCode.UNAVAILABLE && result.err().contains("upgrade"), result::toString);
-        }
     }
 
     @Test

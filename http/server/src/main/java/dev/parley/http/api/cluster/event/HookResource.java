@@ -157,7 +157,7 @@ public final class HookResource implements Resource {
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         HookCommand.Save plain = JsonObject.read(request, content, body -> hook(id, body));
         Command asked = conditions.before(plain);
-        Command sealed = conditions.before(sealer.sealIfPossible(plain, request));
+        Command sealed = conditions.before(sealer.sealIfPossible(plain));
         return Outcomes.answer(
                 request.replica().submit(companions.submission(sealed, request, content), timeout),
                 Outcomes.Asked.of(asked));
