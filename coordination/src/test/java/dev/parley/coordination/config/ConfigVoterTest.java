@@ -163,8 +163,13 @@ final class ConfigVoterTest {
         submit("n1", new ConfigCommand.PutSchema(Key.of("long"), Bytes.utf8("{\"items\":{\"minimum\":0}}"), 0));
         var change = new ConfigChange(Key.of("long"), Optional.of(Bytes.utf8("[" + "1,".repeat(20_000) + "1]")));
         var propose = new Propose(List.of(change), new Quorum.All(), Command.Precondition.NONE, "", TIMEOUT_MILLIS);
+        long checkedAt;
+        try (StateView view = cluster.replica("n1").view().orElseThrow()) {
+            checkedAt = view.position().revision();
+        }
+        var checked = new ConfigCommand.ProposeChecked(propose, Optional.empty(), Optional.empty(), checkedAt);
         long slow =
-                assertInstanceOf(Outcome.Proposed.class, submit("n1", propose)).proposal();
+                assertInstanceOf(Outcome.Proposed.class, submit("n1", checked)).proposal();
         nanosPerLook.set(Duration.ofMillis(60).toNanos());
         var quickIsDone = new CompletableFuture<Void>();
         votes("n2", (path, json) -> {

@@ -1,7 +1,6 @@
 package dev.parley.released;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,10 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.FieldSource;
 
 /** A recording is evidence of what a release did, so it never changes. */
 final class RecordingsTest {
@@ -32,9 +28,6 @@ final class RecordingsTest {
         List<String> problems = new ArrayList<>();
         for (String line : Files.readAllLines(folder.resolve("SHA256SUMS"))) {
             String[] sumAndName = line.split(" {2}", 2);
-            if (ReleasedJars.RECORDED.contains(sumAndName[1])) {
-                continue;
-            }
             Path file = files.remove(sumAndName[1]);
             if (file == null || !sha256(file).equals(sumAndName[0])) {
                 problems.add(sumAndName[1] + " was changed or deleted; restore it");
@@ -42,14 +35,6 @@ final class RecordingsTest {
         }
         files.keySet().forEach(name -> problems.add(name + " is new; append its checksum to SHA256SUMS"));
         assertEquals(List.of(), problems);
-    }
-
-    @ParameterizedTest
-    @Tag("extended")
-    @FieldSource("dev.parley.released.ReleasedJars#RECORDED")
-    void theHistoryHasEachRecordedJar(String name) throws IOException, NoSuchAlgorithmException {
-        String line = sha256(ReleasedJars.recorded(name)) + "  " + name;
-        assertTrue(Files.readAllLines(Recordings.FOLDER.resolve("SHA256SUMS")).contains(line), line);
     }
 
     private static Map<String, Path> recordingsIn(Path folder) throws IOException {

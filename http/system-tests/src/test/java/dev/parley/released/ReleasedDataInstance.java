@@ -34,7 +34,7 @@ final class ReleasedDataInstance implements AutoCloseable {
                 "run",
                 target.substring(0, target.indexOf('/')),
                 "--env=" + target.substring(target.indexOf('/') + 1),
-                "--client=" + name + "," + label,
+                "--instance=" + name + "," + label,
                 "--endpoint=" + endpoints,
                 "--splay=0s",
                 "--ready=" + READY,
